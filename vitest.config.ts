@@ -33,7 +33,8 @@ export const suite = (settings: TestUserConfig): ViteUserConfig => ({
     // Node loads these itself.
     server: { deps: { external: [/\/dist\/.*\.js$/] } },
     // Otherwise, the speed of the machine would decide what a command writes to standard error.
-    env: { LOCKSIM_PROGRESS: 'off' },
+    // And outside of CI, commands and matchers would save their counterexamples in this folder.
+    env: { LOCKSIM_PROGRESS: 'off', CI: 'true' },
     provide: { seed: seedOr(20_160_208), isSearch: settings.name === 'search' },
     setupFiles: runner('setup', 'watch-tests', 'budget/count-costs'),
     testTimeout: TEST_MAX_MS,

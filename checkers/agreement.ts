@@ -66,6 +66,7 @@ export const agreement = defineChecker({
   about: 'commits',
   kind: 'safety',
   summary: 'no process commits a transaction that another aborts',
+  violation: 'one process committed a transaction that another aborted',
   source:
     'Bernstein, Hadzilacos, Goodman, Concurrency Control and Recovery in Database Systems (1987), section 7.3: AC1 and AC2',
   remedy: 'let the participants decide by majority, never by a timeout alone',

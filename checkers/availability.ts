@@ -106,6 +106,7 @@ export const availability = defineChecker({
   code: 'av',
   kind: 'liveness',
   summary: 'while a single server is faulty, a free lock is still granted in time',
+  violation: 'one faulty server kept clients from the free lock',
   occasional: true,
   source:
     'redis.io, "Distributed Locks with Redis": liveness property B, fault tolerance; Gilbert and Lynch (2002) on availability',

@@ -79,6 +79,7 @@ export const blocking = defineChecker({
   about: 'commits',
   kind: 'liveness',
   summary: 'no live participant is in doubt with its row locked for longer than the bound',
+  violation: 'a participant was in doubt, with its row locked, for too long',
   occasional: true,
   source:
     'Skeen, Nonblocking Commit Protocols (SIGMOD 1981): a protocol that never requires operational sites to block until a failed site has recovered',

@@ -155,6 +155,8 @@ export interface Checker<Guarantee extends string = string> {
   readonly promise?: Guarantee
   readonly mood?: 'always' | 'eventually' | 'sometimes'
   readonly summary: string
+  /** What a violation means, in the past tense. It must be true of every violation. */
+  readonly violation?: string
   /**
    * Whether only special runs test it, such as those with a nested workload or a failing server. Other runs are conclusive although
    * they leave it untested.

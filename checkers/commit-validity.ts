@@ -79,6 +79,7 @@ export const commitValidity = defineChecker({
   about: 'commits',
   kind: 'safety',
   summary: 'a transaction is committed only if every participant voted yes',
+  violation: 'a transaction was committed without all votes',
   occasional: true,
   source:
     'Bernstein, Hadzilacos, Goodman, Concurrency Control and Recovery in Database Systems (1987), section 7.3: AC3',

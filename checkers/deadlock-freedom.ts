@@ -188,6 +188,7 @@ export const deadlockFreedom = defineChecker({
   code: 'dl',
   kind: 'liveness',
   summary: 'once faults are over, a free lock is granted in time if a client asks for it',
+  violation: 'nobody got the lock in time',
   source:
     'Herlihy and Shavit, The Art of Multiprocessor Programming, chapter 2: deadlock-freedom; redis.io, "Distributed Locks with Redis": liveness property A',
   sees: ['denied', 'work-blocked', ...WAIT_KINDS],

@@ -12,6 +12,7 @@ export const exclusionBelief = defineChecker({
   code: 'be',
   kind: 'safety',
   summary: 'no two clients believe at the same time that they hold the lock',
+  violation: 'two clients held the lock at once',
   source: 'etcd, learning/why.md, on what a lock with a lease can guarantee; Hazelcast, FencedLock',
   fencingHelps: true,
   sees: BELIEF_KINDS,

@@ -152,6 +152,7 @@ export const exclusionService = defineChecker({
   code: 'sv',
   kind: 'safety',
   summary: 'the servers grant the lock to one client at a time, even after they have lost data',
+  violation: 'the servers granted the lock twice',
   source:
     'redis.io, "Distributed Locks with Redis": why failover-based implementations are not enough',
   sees: [

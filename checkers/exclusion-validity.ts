@@ -14,6 +14,7 @@ export const exclusionValidity = defineChecker({
   kind: 'safety',
   summary:
     'no two clients hold the lock at the same time within the validity that each computed by its own clock',
+  violation: 'two leases were valid at once, by the clocks of their holders',
   source: 'redis.io, "Distributed Locks with Redis": the lock validity time, safety arguments',
   sees: BELIEF_KINDS,
   start: (header, history) =>

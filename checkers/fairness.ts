@@ -169,6 +169,7 @@ export const fairness = defineChecker({
   code: 'fa',
   kind: 'liveness',
   summary: 'no client in the lock’s queue is overtaken by a later one',
+  violation: 'a client in the queue was overtaken',
   occasional: true,
   source:
     'Lamport, A New Solution of Dijkstra’s Concurrent Programming Problem (1974): first come, first served from the doorway; Herlihy and Shavit, chapter 2',

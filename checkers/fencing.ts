@@ -160,6 +160,7 @@ export const fencing = defineChecker({
   kind: 'safety',
   summary:
     'tokens strictly increase in the order of grants, and the store applies no stale operation',
+  violation: 'a token did not increase, or a stale one was accepted',
   source:
     'Martin Kleppmann, How to do distributed locking (2016), "Making the lock safe with fencing"; Hazelcast FencedMutex model of Jepsen',
   remedy: 'give every hold a new token, from a counter that survives crashes and failovers',

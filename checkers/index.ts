@@ -24,6 +24,7 @@ import { termination } from './termination.ts'
 
 export * from './checker.ts'
 export * from './fold.ts'
+export * from './groups.ts'
 export * from './orphan-phantom.ts'
 export * from './tally.ts'
 export { countOf, inMs, numeral, withNumerals } from './words.ts'

@@ -11,6 +11,7 @@ export const invariant = defineChecker({
   about: 'operations',
   kind: 'safety',
   summary: 'the function `invariant` of the module accepts the data after all jobs',
+  violation: 'the data were wrong after the jobs',
   source: 'the module of the operation',
   sees: [],
   start: ({ operation }, { facts, clients }) => ({

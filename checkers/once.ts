@@ -295,6 +295,7 @@ export const once = defineChecker({
   code: 'on',
   kind: 'safety',
   summary: 'work that is due is not done twice, and not missed while a client could do it',
+  violation: 'due work was done twice, or not at all',
   source:
     'Beyer et al., Site Reliability Engineering (2016), chapter 24: skipped launches and double launches of a cron job',
   sees: [],

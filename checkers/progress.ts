@@ -92,6 +92,7 @@ export const progress = defineChecker({
   occasional: true,
   summary:
     'without a fault, jobs neither deadlock nor wait for a lease to expire; after one, the next job gets through',
+  violation: 'a job got stuck',
   source: 'the module of the operation',
   sees: [],
   start: ({ operation }, { facts, clients }) => ({

@@ -181,6 +181,7 @@ export const reentrancy = defineChecker({
   code: 're',
   kind: 'safety',
   summary: 'the holder can take the lock again, and only the last release frees it',
+  violation: 'nested locking failed',
   occasional: true,
   source: 'Jepsen, ReentrantMutex and ReentrantFencedMutex models (Hazelcast tests)',
   remedy: 'count the holds of the owner, and refuse re-entry once its lease has expired',

@@ -147,6 +147,7 @@ export const starvation = defineChecker({
   code: 'st',
   kind: 'liveness',
   summary: 'every client that keeps asking eventually gets the lock',
+  violation: 'a client kept asking, and never got the lock',
   occasional: true,
   source:
     'Herlihy and Shavit, The Art of Multiprocessor Programming, chapter 2: starvation-freedom, r-bounded waiting',

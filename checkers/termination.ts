@@ -76,6 +76,7 @@ export const termination = defineChecker({
   about: 'commits',
   kind: 'liveness',
   summary: 'once faults are over, every live participant that voted yes decides in time',
+  violation: 'a participant never reached a decision',
   source:
     'Bernstein, Hadzilacos, Goodman, Concurrency Control and Recovery in Database Systems (1987), section 7.3: AC5; of those who live, Skeen (1981)',
   remedy: 'let participants ask one another for the outcome after a restart',

@@ -69,7 +69,7 @@ export const command = defineCommand<FuzzOptions>({
           ...text.split(',').map((name) => name.trim()),
         ],
       )
-      .option('--guarantee <name>', 'look for this guarantee only')
+      .option('--guarantee <name>', 'look for this guarantee only, e.g. mutual-exclusion')
       .option(
         '--out <folder>',
         'save the counterexamples there; an interrupted search resumes from there',

@@ -1,5 +1,6 @@
 /** `replay`: runs a plan file or a saved trace again. A trace must be reproduced exactly. */
 
+import { withGroups } from '#checkers'
 import type { TraceEvent } from '#sim'
 import { oneOfWords } from '../../runs/plans/random/request.ts'
 import { planOf, refuseDifference, replay as replayFile } from '../../runs/files/replay-file.ts'
@@ -15,6 +16,7 @@ import { TRUST, trustWords } from '../options/trust.ts'
 
 interface ReplayOptions extends HtmlOptions {
   readonly format: string
+  readonly guarantee?: string
   readonly full?: boolean
   readonly trust?: boolean
   readonly json?: boolean
@@ -25,6 +27,10 @@ export const command = defineCommand<ReplayOptions>({
   declare(command) {
     command
       .argument('<file>', 'a plan (JSON) or a trace (JSON Lines)')
+      .option(
+        '--guarantee <name>',
+        'also fail if this guarantee is violated, e.g. mutual-exclusion',
+      )
       .option('--html <file>', 'write the run as a page for the browser')
       .option('--open', 'open that page in the browser')
       .option('--compare', 'on that page, also show the closest run that did not fail')
@@ -37,7 +43,7 @@ export const command = defineCommand<ReplayOptions>({
         '\nIf the run differs from a trace of the same version, the trace is bad input:\nexit code 2.',
       )
   },
-  async run([path = ''], { format, full, json, trust, ...page }, io) {
+  async run([path = ''], { format, full, guarantee, json, trust, ...page }, io) {
     const wanted = oneOfWords('--format', format, FORMATS)
     const events: TraceEvent[] = []
     const plan = planOf(path)
@@ -53,11 +59,18 @@ export const command = defineCommand<ReplayOptions>({
     )
     const note = refuseDifference(path, replayed)
     if (note !== undefined) io.err(`locksim: ${printable(note)}\n`)
-    const repeat = commandLine(['replay', path, ...trustWords(trust)])
+    const names = withGroups(replayed.result.verdicts.map((one) => one.guarantee))
+    const asked = guarantee === undefined ? undefined : oneOfWords('--guarantee', guarantee, names)
+    const repeat = commandLine([
+      'replay',
+      path,
+      ...trustWords(trust),
+      ...(asked === undefined ? [] : ['--guarantee', asked]),
+    ])
     return report(
       replayed.result,
       events,
-      { json: json === true, format: wanted, full: full === true, repeat, html, file: path },
+      { json: json === true, format: wanted, full: full === true, asked, repeat, html, file: path },
       io,
     )
   },

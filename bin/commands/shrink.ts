@@ -5,7 +5,7 @@ import { guaranteeIn, writePlan } from '../../runs/files/plan-file.ts'
 import { planOf } from '../../runs/files/replay-file.ts'
 import { given } from '../../runs/engine/plan/defaults.ts'
 import { InputError } from '../../runs/engine/plan/errors.ts'
-import { commandLine } from '../../runs/engine/plan/repeat.ts'
+import { commandLine, planCommand } from '../../runs/engine/plan/repeat.ts'
 import { sparsePlan } from '../../runs/engine/plan/sparse.ts'
 import { errorJson } from '../../runs/output/json/error-json.ts'
 import { runJson } from '../../runs/output/json/run-json.ts'
@@ -17,6 +17,7 @@ import { run, Runner } from '../../runs/engine/runner/runner.ts'
 import { loadPredicate, guaranteeOf } from '../../runs/user-code/load/question.ts'
 import { loadUntrusted } from '../../runs/user-code/threads/load-untrusted.ts'
 import { causeOf } from '../../runs/explain/shrink/cause.ts'
+import { counterexampleOf } from '../../runs/explain/shrink/explain.ts'
 import { necessaryFaults } from '../../runs/explain/shrink/necessary.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../terminal/io.ts'
@@ -26,6 +27,7 @@ import { answerSafely, searchSimilar } from '../results/search-similar.ts'
 import { dryRunIfUntrusted, report, runAndRecord } from '../results/show-run.ts'
 import { styleOf, writePage } from '../terminal/paint.ts'
 import { TRUST, trustWords } from '../options/trust.ts'
+import { replayCommand } from '../results/failures.ts'
 
 interface ShrinkOptions {
   readonly guarantee?: string
@@ -111,18 +113,34 @@ export const command = defineCommand<ShrinkOptions>({
       return judged.answer.exitCode
     }
     writePage(`${shrinkReport(input, styleOf(io))}\n`, io)
-    const options = asked === undefined ? [] : ['--guarantee', asked]
+    const reference = plan.algorithm
     const repeat =
-      save === undefined
+      save !== undefined
         ? commandLine([
-            'shrink',
-            path,
-            ...options,
-            ...(module === undefined ? [] : ['--predicate', module]),
-            ...(tries === undefined ? [] : ['--tries', String(tries)]),
+            'replay',
+            save,
             ...trustWords(trust),
+            ...(asked === undefined ? [] : ['--guarantee', asked]),
           ])
-        : commandLine(['replay', save, ...trustWords(trust)])
-    return report(after, events, { json: false, format: 'story', full: false, asked, repeat }, io)
+        : guarantee === undefined
+          ? planCommand(smallest)
+          : replayCommand(
+              {
+                counterexample: counterexampleOf({
+                  runner: new Runner(algorithm),
+                  guarantee,
+                  ...shrunk,
+                }),
+              },
+              reference,
+              io,
+              asked,
+            )
+    return report(
+      after,
+      events,
+      { json: false, format: 'story', full: false, asked, explained: guarantee, repeat },
+      io,
+    )
   },
 })

@@ -6,7 +6,7 @@ import type { DiffRequest } from '../../runs/commands/diff/diff-versions.ts'
 import type { Versions } from '../../runs/commands/diff/compare.ts'
 import { given } from '../../runs/engine/plan/defaults.ts'
 import { refuseMixed } from '../../runs/engine/plan/only-locks.ts'
-import { guaranteesOf } from '../../runs/engine/workloads/index.ts'
+import { askableOf } from '../../runs/engine/workloads/index.ts'
 import { RUNS_OF_OPERATION } from '../../runs/engine/workloads/operation/operation-workload.ts'
 import { askPlanOptions } from './ask-campaign.ts'
 import type { CampaignFlags } from './ask-campaign.ts'
@@ -29,7 +29,7 @@ export const askDiff = (versions: Versions, options: DiffOptions): DiffRequest =
   refuseMixed(versions)
   const usual = isOperation(versions.after) ? { runs: RUNS_OF_OPERATION } : USUAL_BUDGET
   const { guarantee, runs, time: timeMs } = options
-  const guarantees = guaranteesOf(versions.after)
+  const guarantees = askableOf(versions.after)
   return {
     seed: options.seed ?? 0,
     runs: runs ?? RUNS_MAX,

@@ -9,7 +9,7 @@ import type { FoundDifference } from '../../runs/commands/diff/diff-tasks.ts'
 import type { FuzzResult } from '../../runs/commands/fuzz/fuzz-request.ts'
 import type { CheckResult } from '../../runs/commands/check/check-folder.ts'
 import type { CheckDifference } from '../../runs/commands/check/differences.ts'
-import { planToShow } from '../../runs/commands/check/plan-to-show.ts'
+import { explanationOf, planToShow } from '../../runs/commands/check/plan-to-show.ts'
 import { asFileName, fileNameOf } from '../../runs/files/counterexample-file.ts'
 import { writeWhole } from '../../runs/files/text-file.ts'
 import { pageDataOf, writeHtmlReport } from '../../runs/api/html-report.ts'
@@ -83,7 +83,7 @@ export const checkPages = ({ folder, locks }: CheckResult, pages: string): Pages
         if (plan === undefined || guarantee === undefined) return []
         const algorithm = algorithmNamed(lock.algorithm)
         const name = nameOf(folder, lock, difference)
-        const shown = { plan, algorithm, guarantee, known: difference }
+        const shown = { plan, algorithm, guarantee, known: explanationOf(difference, guarantee) }
         return [[difference, writePage(pages, name, shown)] as const]
       }),
     ),

@@ -5,6 +5,7 @@ import { campaignWords } from '../../runs/commands/fuzz/campaign-options.ts'
 import type { DiffRequest, DiffResult } from '../../runs/commands/diff/diff-versions.ts'
 import type { FoundDifference } from '../../runs/commands/diff/diff-tasks.ts'
 import { SIDES } from '../../runs/commands/diff/compare.ts'
+import type { Versions } from '../../runs/commands/diff/compare.ts'
 import { writeWhole } from '../../runs/files/text-file.ts'
 import { absoluteReference, relativeReference } from '../../runs/files/module-path.ts'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
@@ -19,13 +20,17 @@ import { diffReport } from '../../runs/output/text/diff-text.ts'
 import { splitRevision } from '../../runs/user-code/load/revision.ts'
 import type { OpenVersions } from '../../runs/user-code/load/versions.ts'
 import type { ExitCode } from '../../runs/engine/run/outcome.ts'
-import { runForStory } from '../../runs/explain/story/rerun.ts'
 import type { DiffOptions } from '../options/ask-diff.ts'
 import { DOCS } from '../terminal/docs.ts'
 import { styleOf, writePage } from '../terminal/paint.ts'
 import { writeJson } from '../terminal/io.ts'
 import type { Io } from '../terminal/io.ts'
 import { given } from '../../runs/engine/plan/defaults.ts'
+import { isTrusted } from '../../runs/engine/plan/loaded.ts'
+import type { ShownFailure } from '../../runs/output/text/counterexample-text.ts'
+import { filesOfOther } from '../../runs/user-code/load/earlier-files.ts'
+import type { EarlierFile } from '../../runs/user-code/load/edits.ts'
+import { findEdits, findFailure, originalFiles, replayCommand } from './failures.ts'
 
 type Names = DiffReportInput['names']
 
@@ -47,24 +52,49 @@ const repeatLine = (names: Names, { runs, seed }: DiffResult, request: DiffReque
   return commandLine(['diff', names.before, names.after, ...budget, ...campaignWords(request)])
 }
 
+/** The files of the old version. For a built-in model, that is its copy as `new --from` writes it. */
+const earlierFilesOf = async (
+  { before, after }: Versions,
+  since: string,
+): Promise<readonly EarlierFile[]> => {
+  return isTrusted(before) && after.drawnAs === before.name
+    ? originalFiles(after)
+    : filesOfOther(after, before, since)
+}
+
 /** The parts of the reports that depend on the result. */
-const reportInput = (result: DiffResult, names: Names, opened: OpenVersions) => {
+const reportInput = async (
+  result: DiffResult,
+  names: Names,
+  opened: OpenVersions,
+  options: DiffOptions,
+  io: Io,
+) => {
   const { sums, found, changes, versions, operations } = result
   const named = withNames(
     { sums, found: found.map((one) => withRemedy(one)), changes, ...given({ operations }) },
     opened,
   )
-  const stories = new Map(
-    [...named.found, ...named.changes].map((one) => [
-      one,
-      runForStory(parsePlan(one.counterexample.plan), versions[one.failing]),
-    ]),
-  )
   // An old version from Git has another path here.
-  const references = Object.fromEntries(
+  const references: DiffReportInput['references'] = Object.fromEntries(
     SIDES.flatMap((side) => (opened.isTemporary(side) ? [] : [[side, names[side]]])),
   )
-  return { result: { ...result, ...named }, names, references, stories }
+  const failures = new Map<FoundDifference, ShownFailure>()
+  const input = { result: { ...result, ...named }, names, references, failures }
+  const { json = false, full = false, markdown } = options
+  if (json && markdown === undefined) return input
+  const worse = named.found.filter(({ failing }) => failing === 'after')
+  const planOf = ({ counterexample }: FoundDifference) => parsePlan(counterexample.plan)
+  const earlier = worse.length === 0 ? [] : await earlierFilesOf(versions, names.before)
+  const edits = withNames(await findEdits(versions.after, earlier, worse.map(planOf)), opened)
+  for (const one of full ? [...named.found, ...named.changes] : worse) {
+    const failure = await findFailure(versions[one.failing], planOf(one), one)
+    const reference = references[one.failing]
+    const command =
+      reference === undefined || json ? undefined : replayCommand(one, reference, io, result.asked)
+    if (failure) failures.set(one, { ...failure, command, edits: edits[worse.indexOf(one)] ?? [] })
+  }
+  return input
 }
 
 /** Writes the reports that the options ask for. */
@@ -105,7 +135,7 @@ export const printDiff = async (
   io: Io,
 ): Promise<ExitCode> => {
   const names = { before: nameOf(typed.before), after: nameOf(typed.after) }
-  const input = { ...reportInput(result, names, opened), isUnchanged }
+  const input = { ...(await reportInput(result, names, opened, options, io)), isUnchanged }
   await writeReports({ ...input, repeat: repeatLine(names, result, request) }, options, io)
   return diffSummary(input).exitCode
 }

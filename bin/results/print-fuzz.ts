@@ -2,21 +2,22 @@
 
 import { answered } from '../../runs/commands/fuzz/fuzz-outcome.ts'
 import type { FuzzResult } from '../../runs/commands/fuzz/fuzz-request.ts'
-import { referenceOf } from '../../runs/engine/plan/loaded.ts'
 import { commandLine } from '../../runs/engine/plan/repeat.ts'
 import { fuzzJson } from '../../runs/output/json/fuzz-json.ts'
 import { fuzzBrief } from '../../runs/output/text/fuzz-brief.ts'
 import { fuzzFound, fuzzReport, indexLines } from '../../runs/output/text/fuzz-text.ts'
 import { EXIT, worstOf } from '../../runs/engine/run/outcome.ts'
 import type { ExitCode } from '../../runs/engine/run/outcome.ts'
+import { findingsToShow } from '../../runs/output/text/fuzz-answer.ts'
 import { fuzzOptions } from '../options/ask-fuzz.ts'
 import type { AskedFuzz, FuzzOptions } from '../options/ask-fuzz.ts'
-import { prepareReport, storyFromThread } from './fuzz-input.ts'
+import { failuresFor, failuresHere, prepareReport } from './fuzz-input.ts'
 import { writeJson } from '../terminal/io.ts'
 import type { Io } from '../terminal/io.ts'
 import { styleOf, writePage } from '../terminal/paint.ts'
 import { skippedText } from '../options/with-tokens.ts'
 import type { openIndex } from '../pages/campaign-index.ts'
+import { DOCS } from '../terminal/docs.ts'
 
 /** A request with its results. */
 export interface FinishedFuzz extends AskedFuzz {
@@ -43,9 +44,9 @@ export const printFuzz = async (
     const { withPages } = await import('../pages/counterexample-pages.ts')
     const written = results.map((result) => withPages(index.path, result))
     results = written.map(({ result }) => answered(result))
-    const campaigns = written.map(({ result, picture }) => ({
-      input: prepareReport(answered(result), request),
-      picture,
+    const campaigns = results.map((result, at) => ({
+      input: prepareReport(result, request, failuresHere(result, result.answer.findings)),
+      picture: written[at]?.picture,
     }))
     const unreached = locks.filter((lock) => !results.some(({ algorithm }) => algorithm === lock))
     index.write({ campaigns, unreached, skipped, everyLock, again })
@@ -59,7 +60,12 @@ export const printFuzz = async (
     io.err(note)
     writeJson(fuzzJson(results, request, worst, index?.path), io)
   } else if (isTable) {
-    writePage(fuzzFound(results, referenceOf, style) + note, io)
+    const failures = []
+    for (const result of results) {
+      const main = result.answer.findings.filter(({ decides }) => decides).slice(0, 1)
+      failures.push(...(await failuresFor(result, main, io)).values())
+    }
+    writePage(fuzzFound(failures, DOCS, style) + note, io)
     const last = [
       ...indexLines(index?.path, style),
       ...(again === undefined ? [] : [`${style.paint.dim('again:')} ${again}`]),
@@ -69,12 +75,11 @@ export const printFuzz = async (
     if (results.length === 0 && index !== undefined)
       io.out(`${indexLines(index.path, style).join('')}\n`)
     for (const result of results) {
-      const input = {
-        ...prepareReport(result, request, await storyFromThread(result)),
-        index: index?.path,
-      }
       // Errors in the lock's own code need the full report.
       const isFull = options.full === true || result.answer.hasOwnTrouble
+      const shown = isFull ? result.answer.findings : findingsToShow(result)
+      const failures = await failuresFor(result, shown, io)
+      const input = { ...prepareReport(result, request, failures), index: index?.path }
       writePage((isFull ? fuzzReport : fuzzBrief)(input, style), io)
     }
   }

@@ -43,6 +43,8 @@ export interface OutputOptions {
   readonly full: boolean
   /** The guarantee that the user named, if any. */
   readonly asked?: string | undefined
+  /** The guarantee whose violation is explained, if not the worst one. */
+  readonly explained?: string | undefined
   /** The command that repeats the run. */
   readonly repeat: string
   /** Where to write the run as a page, if requested. */
@@ -170,7 +172,9 @@ export const report = async (
   let mayRun = ran.why !== 'event-budget' || oversizedText(ran.plan) === undefined
   const effort =
     mayRun && (json || html !== undefined || format !== 'events') ? 'repair' : 'defects'
-  const result = await answerSafely({ ...ran, asked }, effort, (why) => {
+  // JSON names the worst violation, whatever the file was saved for.
+  const explained = json ? asked : (asked ?? options.explained ?? (file && guaranteeIn(file)))
+  const result = await answerSafely({ ...ran, asked, explained }, effort, (why) => {
     mayRun = false
     io.err(`locksim: ${ran.algorithm.name}: in a similar run, its code ${printable(why)}\n`)
   })

@@ -18,7 +18,7 @@ const HARMS: readonly (readonly [GuaranteeName, string])[] = [
 const phaseText = ({ phase, nth, of }: FuzzStatus, { timeMs }: FuzzRequest): string =>
   ({
     audit: 'checking determinism',
-    examination: nth > 1 ? `fixed run ${numeral(nth)}` : 'fixed runs',
+    examination: nth > 1 ? `systematic run ${numeral(nth)}` : 'systematic runs',
     // With a time limit, the number of runs is not known.
     runs: `run ${numeral(nth)}${timeMs === undefined ? ` of ${numeral(of)}` : ''}`,
     shrinking: `shrinking ${nth} of ${of}`,

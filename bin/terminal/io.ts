@@ -2,6 +2,7 @@
 
 import { writeSync } from 'node:fs'
 import { printableJson } from '../../runs/engine/plan/printable.ts'
+import { isInCi } from '../../runs/output/ci/in-ci.ts'
 import { isInWorkflow } from '../../runs/output/ci/workflow-commands.ts'
 import { withOldFields } from '../../runs/output/json/old-fields.ts'
 import { asCalledHere } from './called.ts'
@@ -16,6 +17,10 @@ export interface Io {
   readonly err: (text: string) => void
   /** Width of the page. */
   readonly columns: number
+  /** Its height, if it is a terminal. */
+  readonly rows?: number | undefined
+  /** Whether it is read on this machine, so that a command in it may name a file that is saved for it. */
+  readonly isLocal?: boolean
   /** 0 for none, up to 3 for true colour, the same numbers as in chalk. */
   readonly colourLevel: 0 | 1 | 2 | 3
   readonly progress?: ProgressOutput | undefined
@@ -85,6 +90,8 @@ export const processIo = (): Io => {
       COLUMNS_MAX,
       Math.max(COLUMNS_MIN, process.stdout.columns ?? COLUMNS_DEFAULT),
     ),
+    rows: process.stdout.rows || undefined,
+    isLocal: !isInCi(),
     colourLevel: colourLevelOf(),
     progress: openProgressOutput(),
     unicode: knowsUnicode(),

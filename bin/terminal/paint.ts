@@ -10,7 +10,7 @@ const PALETTE = ['cyan', 'magenta', 'yellow', 'blue', 'green', 'redBright'] as c
 const colourOf = (client: number) => PALETTE[client % PALETTE.length] ?? 'cyan'
 
 /** The style for reports on this terminal. */
-export const styleOf = ({ colourLevel, columns, unicode }: Io): Style => {
+export const styleOf = ({ colourLevel, unicode, columns, rows }: Io): Style => {
   const chalk = new Chalk({ level: colourLevel })
   return {
     paint: {
@@ -24,6 +24,7 @@ export const styleOf = ({ colourLevel, columns, unicode }: Io): Style => {
     },
     glyphs: unicode ? unicodeGlyphs : asciiGlyphs,
     columns,
+    rows,
   }
 }
 

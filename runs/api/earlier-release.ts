@@ -3,7 +3,7 @@
 import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { checkers } from '#checkers'
-import type { Checker, GuaranteeName } from '#checkers'
+import type { AskedGuarantee, Checker, GuaranteeName } from '#checkers'
 import * as campaigns from '../commands/fuzz/fuzz-campaign.ts'
 import { withAnswer } from '../explain/answer/run-answer.ts'
 import type { RunToAnswer } from '../explain/answer/run-answer.ts'
@@ -44,6 +44,7 @@ import type { ClassOverrides } from '../plans/scenarios/index.ts'
 import { COUNTEREXAMPLE_FORMAT } from '../explain/shrink/counterexample.ts'
 import type { Counterexample } from '../explain/shrink/counterexample.ts'
 import * as explain from '../explain/shrink/explain.ts'
+import { violatedMember } from '../explain/shrink/violated-member.ts'
 
 // Programs read the claims of built-in locks, and the names of built-in checkers.
 algorithms.forEach(withClaimNames)
@@ -110,10 +111,17 @@ export const check = async (request: CheckRequest): Promise<CheckResult> => {
  */
 export const counterexampleOf = (
   input: OldOptions<
-    Omit<explain.CounterexampleInput, 'runner'> & { readonly algorithm: AnyAlgorithm }
+    Omit<explain.CounterexampleInput, 'runner' | 'guarantee'> & {
+      readonly algorithm: AnyAlgorithm
+      readonly guarantee: AskedGuarantee
+    }
   >,
-): Counterexample =>
-  withPromise(explain.counterexampleOf({ ...renamed(input), runner: new Runner(input.algorithm) }))
+): Counterexample => {
+  const { guarantee: asked, ...rest } = renamed(input)
+  const runner = new Runner(input.algorithm)
+  const guarantee = violatedMember(runner, input.plan, asked) as GuaranteeName
+  return withPromise(explain.counterexampleOf({ ...rest, guarantee, runner }))
+}
 
 /** A counterexample that such a program may have read from a file itself. */
 const counterexampleNow = (counterexample: Counterexample): Counterexample =>

@@ -22,7 +22,7 @@ describe('formatRun', () => {
     const events: TraceEvent[] = []
     const result = run(plan, { record: (event) => events.push(event) })
     const told = formatRun(result)
-    expect(told).toMatch(/^~ redlock: /)
+    expect(told).toMatch(/^~ redlock violates mutual exclusion: /m)
     expect(told).toContain('▶ client-1 is paused for 15 s')
     expect(told).toMatch(/\nagain: npx locksim run redlock --plan '\{.*"seed":3.*\}'\n$/)
     expect(formatRun(result, { events })).toBe(told)

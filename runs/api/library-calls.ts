@@ -25,6 +25,7 @@ import * as necessary from '../explain/shrink/necessary.ts'
 import * as weaken from '../explain/shrink/weaken.ts'
 import * as shrinking from '../explain/shrink/shrink-plan.ts'
 import type { Fails, ShrinkOptions } from '../explain/shrink/shrink-plan.ts'
+import { violatedMember } from '../explain/shrink/violated-member.ts'
 
 /** `promise` is the name of `guarantee` in release 7df8c2d. */
 const FUZZ_REQUEST: OptionNames<FuzzRequest & { readonly promise: string }> = {
@@ -153,13 +154,17 @@ export const weakenings = (plan: Plan, algorithm: AnyAlgorithm) =>
   weaken.weakenings(plan, new Runner(algorithm))
 
 /** Every fault of a plan, with the verdict on the guarantee if only this fault is removed. */
-export const necessaryFaults = ofLock(necessary.necessaryFaults)
+export const necessaryFaults = ofLock((runner, plan: Plan, guarantee: string) =>
+  necessary.necessaryFaults(runner, plan, violatedMember(runner, plan, guarantee)),
+)
 
 /**
  * The cause of this violation in a sentence. If the plan does not violate the guarantee, the sentence says so. It names the faults that are
  * necessary, or every fault of the plan.
  */
-export const causeOf = ofLock(cause.causeOf)
+export const causeOf = ofLock((runner, plan: Plan, guarantee: string, everyFault?: boolean) =>
+  cause.causeOf(runner, plan, violatedMember(runner, plan, guarantee), everyFault),
+)
 
 /** Runs the plan of a plan file or a trace file again. */
 export const replay = withKnownOptions('replay', 1, RUN_OPTIONS, replays.replay)

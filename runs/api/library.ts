@@ -134,6 +134,7 @@ export type { Choice, FactEvent, Recording, Stream, TraceEvent } from '#sim'
 // Checkers.
 export { checkers, commitCheckers, lockCheckers, operationCheckers } from '#checkers'
 export type {
+  AskedGuarantee,
   Checker,
   Judgement,
   GuaranteeName,

@@ -16,11 +16,8 @@ export type LockCode = Readonly<Record<string, string>>
 const HASH_DIGITS = 16
 
 /** Line ends are ignored, because Git may write different ones on another machine. */
-const hashOf = (file: string): string =>
-  createHash('sha256')
-    .update(readFileSync(file, 'utf8').replaceAll('\r', ''))
-    .digest('hex')
-    .slice(0, HASH_DIGITS)
+export const hashOfCode = (text: string): string =>
+  createHash('sha256').update(text.replaceAll('\r', '')).digest('hex').slice(0, HASH_DIGITS)
 
 /** `/home/me/app/node_modules/ioredis/built/index.js`: its folder, and the name. */
 const IN_PACKAGE = /^(.*[\\/]node_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+))[\\/]/
@@ -44,7 +41,7 @@ export const codeOf = async (algorithm: AnyAlgorithm): Promise<LockCode | undefi
     const version = folder && (versions.get(folder) ?? versionIn(folder))
     if (folder !== undefined) versions.set(folder, version)
     if (version === undefined || name === undefined) {
-      entries.set(relativeReference(file), hashOf(file))
+      entries.set(relativeReference(file), hashOfCode(readFileSync(file, 'utf8')))
     } else if (!entries.has(name.replace('\\', '/'))) entries.set(name.replace('\\', '/'), version)
   }
   return Object.fromEntries([...entries].sort(([one], [other]) => (one < other ? -1 : 1)))

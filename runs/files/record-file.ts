@@ -65,7 +65,7 @@ const verdicts = v.object({
   /** The names of its defects, and of the limits `forgets` and `failover`. Earlier versions of locksim did not record them. */
   endings: v.exactOptional(v.array(v.string('a name'), 'a list of names')),
   /**
-   * The rule, stage and fault of each defect in its fixed runs. Missing in records of 0.2.0 and
+   * The rule, stage and fault of each defect in its systematic runs. Missing in records of 0.2.0 and
    * earlier.
    */
   brokenRules: v.exactOptional(v.array(v.string('a string'), 'a list of strings')),
@@ -78,15 +78,15 @@ const verdicts = v.object({
   ),
   /** For an operation: the TTLs of the keys that its job removes, and of those that it keeps. */
   keys: v.exactOptional(v.object({ leasesMs: times, keptKeysMs: times })),
-  /** The edition of the fixed runs and rules; 1 if left out. */
+  /** The edition of the systematic runs and rules; 1 if left out. */
   examination: v.exactOptional(whole(1)),
-  /** How many times the usual budget its deeper fixed runs had; 1 if left out. */
+  /** How many times the usual budget its deeper systematic runs had; 1 if left out. */
   effort: v.exactOptional(whole(0)),
-  /** All fixed runs up to this rank were made. A failure beyond it may be older than the record. */
+  /** All systematic runs up to this rank were made. A failure beyond it may be older than the record. */
   searchedRank: v.exactOptional(whole(0)),
   /** Where the lock is kept. */
   place: v.exactOptional(v.string('a string')),
-  /** What its fixed runs measured. */
+  /** What its systematic runs measured. */
   profile: v.exactOptional(profileSchema),
   /** The limits that its module accepts. */
   accepts: v.exactOptional(v.array(v.string('a name'), 'a list of names')),

@@ -14,7 +14,7 @@ import { parsePlan } from '../engine/plan/plan.ts'
 import { run, Runner } from '../engine/runner/runner.ts'
 import { planScenario, scenarioNamed } from '../plans/scenarios/index.ts'
 import { counterexampleOf } from '../explain/shrink/explain.ts'
-import { runForStory } from '../explain/story/rerun.ts'
+import { runForFailure } from '../explain/story/failure-runs.ts'
 import { diffGithub } from './ci/diff-github.ts'
 import { diffSummary } from './diff-report.ts'
 import type { DiffReportInput } from './diff-report.ts'
@@ -58,6 +58,9 @@ const sumOf = (algorithm: AnyAlgorithm): CampaignSum => {
   return sum
 }
 
+const failureOf = (one: FoundDifference) =>
+  runForFailure(versions[one.failing], parsePlan(one.counterexample.plan), one)!
+
 const inputOf = (
   found: readonly FoundDifference[],
   more: Partial<DiffReportInput> = {},
@@ -66,6 +69,7 @@ const inputOf = (
   const result: DiffResult = {
     versions,
     guarantee: undefined,
+
     seed: 0,
     runs: 1_000,
     sums,
@@ -82,10 +86,13 @@ const inputOf = (
     names: { before: 'main', after: './my-lock.ts' },
     references: { after: './my-lock.ts' },
     isUnchanged: false,
-    stories: new Map(
+    failures: new Map(
       result.found.map((one) => [
         one,
-        runForStory(parsePlan(one.counterexample.plan), versions[one.failing]),
+        {
+          ...failureOf(one),
+          command: one.failing === 'after' ? 'npx locksim replay a.json' : undefined,
+        },
       ]),
     ),
     repeat: 'npx locksim diff main ./my-lock.ts',
@@ -105,29 +112,27 @@ const repaired = difference('before', 'lost-update', 'pause')
 describe('the report of a comparison', () => {
   it('shows the story of the difference with the fewest faults, and the others in a line', () => {
     const report = text(inputOf([paused, slow, repaired]))
-    expect(unwrapped(report)).toContain(`✗ my-lock: ${slow.counterexample.sentence}`)
-    expect(report.match(/^ *time {2}c1 /gm)).toHaveLength(1)
+    expect(unwrapped(report)).toContain(`✗ ${failureOf(slow).headline}`)
+    expect(report.match(/^steps: /gm)).toHaveLength(1)
+    expect(unwrapped(report)).toContain(`also new: ✗ ${failureOf(paused).headline}`)
     expect(unwrapped(report)).toContain(
-      `also new: ✗ exclusion/effect ${paused.counterexample.sentence}`,
+      `no longer found: ✓ lost-update: ${repaired.counterexample.sentence}`,
     )
     expect(unwrapped(report)).toContain(
-      `no longer found: ✓ lost-update ${repaired.counterexample.sentence}`,
-    )
-    expect(unwrapped(report)).toContain(
-      '✗ my-lock is worse than main: it violates ownership and exclusion/effect',
+      '✗ my-lock is worse than main: it violates ownership and mutual exclusion',
     )
   })
 
   it('shows every story in full', () => {
     const report = text(inputOf([paused, slow, repaired]), true)
-    expect(report.match(/true ms/g)).toHaveLength(3)
+    expect(report.match(/^steps: /gm)).toHaveLength(3)
     // No command can load the old version.
     expect(report.match(/^show:/gm)).toHaveLength(2)
   })
 
   it('names what both versions violate, so that "no worse" does not look like "held"', () => {
     const report = text(inputOf([]))
-    expect(unwrapped(report)).toContain('violated by both: exclusion/effect')
+    expect(unwrapped(report)).toContain('violated by both: mutual exclusion')
     expect(report).toContain('✓ my-lock is no worse than main in these runs (evidence, not proof)')
     expect(diffJson(inputOf([])).violatedByBoth).toEqual(['exclusion/effect'])
   })
@@ -156,9 +161,9 @@ describe('the report of a comparison', () => {
     const lines = diffGithub(inputOf([paused, slow, repaired]))
       .trimEnd()
       .split('\n')
-    expect(lines.map((line) => /title=(\S+?)%3A/.exec(line)?.[1])).toEqual([
+    expect(lines.map((line) => /title=(.+?)%3A/.exec(line)?.[1])).toEqual([
       'ownership',
-      'exclusion/effect',
+      'mutual exclusion',
     ])
   })
 })
@@ -173,7 +178,7 @@ describe('the comment for a pull request', () => {
     expect(comment.match(/^<details>$/gm)).toHaveLength(
       comment.match(/^<\/details>$/gm)?.length ?? 0,
     )
-    expect(comment).toContain(`- <b>lost-update</b>: `)
+    expect(comment).toContain(`- lost-update: `)
   })
 
   it('contains no markup, link or mention from a lock or a name', () => {

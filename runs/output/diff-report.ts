@@ -1,6 +1,6 @@
 /** What every report of a comparison contains: the differences in order, and the conclusion. */
 
-import { operationCheckers } from '#checkers'
+import { countOf, operationCheckers, titleOf } from '#checkers'
 import type { GuaranteeName } from '#checkers'
 import { listOf } from '#sim'
 import { assumedOf, byNumbers, isAnswered } from '../explain/answer/answer.ts'
@@ -12,16 +12,17 @@ import { diffOutcome, failuresOf, violatedByBoth } from '../commands/diff/diff-o
 import type { DiffResult } from '../commands/diff/diff-versions.ts'
 import type { Side } from '../commands/diff/compare.ts'
 import { parsePlan } from '../engine/plan/plan.ts'
-import { commandLine } from '../engine/plan/repeat.ts'
 import { EXIT } from '../engine/run/outcome.ts'
 import type { ExitCode } from '../engine/run/outcome.ts'
-import type { Story } from '../explain/story/story.ts'
 import { answerText } from './text/answer-text.ts'
 import { signOf, signOfViolated } from './verdict-signs.ts'
 import type { Sign } from './verdict-signs.ts'
 import { failuresText } from '../commands/diff/job-failures.ts'
+import { endingWords } from '../engine/endings/ending-words.ts'
+import { portableCommand } from '../engine/plan/repeat.ts'
 import { isScripted } from '../engine/plan/work.ts'
 import { namesIn, operationChanges, remainingFailures } from './operation-diff.ts'
+import type { ShownFailure } from './text/counterexample-text.ts'
 
 export interface DiffReportInput {
   readonly result: DiffResult
@@ -31,8 +32,8 @@ export interface DiffReportInput {
   readonly references: Readonly<Partial<Record<Side, string>>>
   /** Whether both versions are the same code, so that nothing was run. */
   readonly isUnchanged: boolean
-  /** The story of each difference. */
-  readonly stories: ReadonlyMap<FoundDifference, Story>
+  /** The counterexample of each difference. */
+  readonly failures: ReadonlyMap<FoundDifference, ShownFailure>
   /** The path of the page of a difference, if one was written. */
   readonly htmlOf?: (difference: FoundDifference) => string | undefined
   /** The command that repeats the comparison. */
@@ -66,12 +67,17 @@ const LOST_TOKENS = {
   unchecked: 'its store no longer checks anything',
 } as const
 
-/** Defects and limits by their names: `the defect ends-other`, `the limits late and clock`. */
+/** Defects and limits in words: `a defect (a client works without the lock)`. */
 const endingTexts = (endings: readonly EndingName[]): readonly string[] => {
   const names = [...new Set(endings)]
-  const groups = { defect: names.filter(isDefect), limit: names.filter((name) => !isDefect(name)) }
+  const groups = {
+    defect: names.filter(isDefect),
+    limitation: names.filter((name) => !isDefect(name)),
+  }
   return Object.entries(groups).flatMap(([kind, group]) =>
-    group.length === 0 ? [] : [`the ${kind}${group.length === 1 ? '' : 's'} ${listOf(group)}`],
+    group.length === 0
+      ? []
+      : `${group.length === 1 ? `a ${kind}` : countOf(group.length, kind)} (${group.map((name) => `${isDefect(name) ? '' : `${name}: `}${endingWords(name)}`).join('; ')})`,
   )
 }
 
@@ -90,20 +96,18 @@ export const whyWorse = (
   return [
     ...(tokens === undefined || tokens === 'new' ? [] : [LOST_TOKENS[tokens]]),
     ...endingTexts(named).map((text) => `it has ${text}`),
-    ...(violated.length === 0 ? [] : [`it violates ${listOf(violated)}`]),
+    ...(violated.length === 0
+      ? []
+      : [`it violates ${listOf([...new Set(violated.map(titleOf))])}`]),
     ...ofProfile,
   ].join('; ')
 }
-
-/** What a difference is about: the name of its defect or limit, or its guarantee. */
-export const aboutDifference = ({ byName, ending, guarantee }: FoundDifference): string =>
-  byName ? (ending?.name ?? guarantee) : guarantee
 
 /** What happens in a difference: its defect or limit in words, or else its cause. */
 export const differenceText = ({ versions }: DiffResult, difference: FoundDifference): string =>
   difference.byName && isAnswered(difference)
     ? answerText(versions[difference.failing], difference)
-    : difference.counterexample.sentence
+    : `${titleOf(difference.guarantee)}: ${difference.counterexample.sentence}`
 
 /** The changes that make the new version neither worse nor better, a sentence each. */
 export const changeTexts = ({
@@ -130,8 +134,8 @@ export const changeTexts = ({
     ...accepted,
     ...changes.map((one) => {
       const kind =
-        one.wasHidden === true ? `a defect that was hidden in ${names.before}` : 'a new limit'
-      return `${kind}, ${aboutDifference(one)}: ${differenceText(result, one)}`
+        one.wasHidden === true ? `a defect that was hidden in ${names.before}` : 'a new limitation'
+      return `${kind}: ${differenceText(result, one)}`
     }),
   ]
 }
@@ -204,12 +208,12 @@ export const similarText = (
   difference: FoundDifference,
   names: DiffReportInput['names'],
 ): string => {
-  const { similar, byName, key } = difference
-  if (operationCheckers.some(({ guarantee }) => guarantee === difference.guarantee))
-    return `${aboutDifference(difference)} occurred in a ${isScripted(difference.counterexample.plan) ? 'fixed' : 'random'} run; ${otherName(difference, names)} ${difference.wasHidden === true ? 'has a race, which hides it' : 'showed it in none'}`
-  if (key !== undefined)
-    return `${aboutDifference(difference)} (${key}) occurred in a fixed run, with ${otherName(difference, names)} in none`
-  return `${aboutDifference(difference)} ${byName ? 'occurred' : 'was violated'} in ${similar.violated} of ${similar.runs} similar runs, with ${otherName(difference, names)} in none`
+  const { similar, byName, key, guarantee, counterexample, wasHidden } = difference
+  const other = otherName(difference, names)
+  if (operationCheckers.some((one) => one.guarantee === guarantee))
+    return `it occurred in a ${isScripted(counterexample.plan) ? 'systematic' : 'random'} run; ${other} ${wasHidden === true ? 'has a race, which hides it' : 'showed it in none'}`
+  if (key !== undefined) return `it occurred in a systematic run, and with ${other} in none`
+  return `${byName ? 'it occurred' : `${guarantee} was violated`} in ${similar.violated} of ${similar.runs} similar runs, and with ${other} in none`
 }
 
 /** Sums up a comparison, with the guesses on which it rests. */
@@ -219,13 +223,11 @@ export const diffSummary: typeof summaryOfRuns = (input) => {
   return { ...summary, conclusion: [summary.conclusion, ...conditions].join('; ') }
 }
 
-/** The command that shows a difference: the same plan with the version that fails. Undefined if no command can load it. */
+/** The command that shows a difference on any machine: the same plan with the version that fails. Undefined if no command can load it. */
 export const showCommand = (
-  { failing, guarantee, counterexample }: FoundDifference,
+  { failing, counterexample }: FoundDifference,
   references: DiffReportInput['references'],
 ): string | undefined => {
   const reference = references[failing]
-  if (reference === undefined) return undefined
-  const plan = JSON.stringify({ ...counterexample.plan, algorithm: reference })
-  return commandLine(['run', reference, '--plan', plan, '--guarantee', guarantee])
+  return reference === undefined ? undefined : portableCommand(counterexample, reference)
 }

@@ -50,7 +50,7 @@ describe('an eviction', () => {
     [{ service: { eviction: 'volatile-lru' } }, true],
     [{ faults: ['evict'] }, true],
     [{ faults: ['evict'], service: { eviction: 'noeviction' } }, false],
-  ] as const)('is found by the fixed runs with %j: %s', (options, isFound) => {
+  ] as const)('is found by the systematic runs with %j: %s', (options, isFound) => {
     const { limits } = examine(new Runner(algorithmNamed('redis-set-px')), {
       ...options,
       effort: 0,

@@ -43,8 +43,25 @@ let oldest: Effect<unknown> | undefined
 /** Marks in `value` a part of `all` or `race` that was not requested yet. */
 const CLAIMED = Symbol('claimed')
 
+/** Set while an error is traced to its line: the stack at which `oldest` was built. Stacks are too slow for ordinary runs. */
+let builtAt: { stack?: string | undefined } | undefined
+
 const remember = (effect: Effect<unknown>): void => {
   oldest = effect
+  if (builtAt !== undefined) builtAt.stack = new Error('built here').stack
+}
+
+/** Runs code that may fail, and returns the stack at which it last began to build effects. */
+export const stackOfLastEffect = (body: () => unknown): string | undefined => {
+  const noted: typeof builtAt = (builtAt = {})
+  try {
+    body()
+  } catch {
+    // The caller has the error already.
+  } finally {
+    builtAt = undefined
+  }
+  return noted.stack
 }
 
 /** Answers effects that need no waiting, for the process whose code is running. */

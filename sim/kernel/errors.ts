@@ -15,6 +15,8 @@ export interface Place {
 export class SimulationError extends Error {
   override readonly name = 'SimulationError'
   place: Place
+  /** @internal The stack of the code that has caused it, if the error was only noticed later. `unknown` if a second run can find it. */
+  culprit?: string | undefined
 
   constructor(message: string, place: Place = {}, cause?: unknown) {
     super(message, cause === undefined ? undefined : { cause })

@@ -15,6 +15,7 @@ export {
   receive,
   sleep,
   spawn,
+  stackOfLastEffect,
   stop,
 } from './effect.ts'
 export type { Part, Process } from './effect.ts'

@@ -26,6 +26,8 @@ export interface KernelHost {
   stepReached(site: Site): void
   /** An event for full traces only. Called only while `recording`. */
   traffic(site: Site, traffic: Traffic): void
+  /** A process for which nobody waits has returned. Only called while traffic is recorded. */
+  returned?(process: string, origin: Origin): void
 }
 
 /** Why the loop stopped. */

@@ -1,6 +1,14 @@
 /** Processes: generators driven step by step, and the joins behind `all` and `race`. */
 
-import { Effect, hasUnclaimed, Op, opName, setPerformer, takeUnclaimed } from './effect.ts'
+import {
+  Effect,
+  hasUnclaimed,
+  Op,
+  opName,
+  setPerformer,
+  stackOfLastEffect,
+  takeUnclaimed,
+} from './effect.ts'
 import type { Process } from './effect.ts'
 import { SimulationError } from './errors.ts'
 import type { Kernel } from './kernel.ts'
@@ -31,6 +39,10 @@ type AtOnce =
 
 const isAtOnce = (op: Op): op is AtOnce =>
   op === Op.mark || op === Op.clock || op === Op.monotonic || op === Op.note || op === Op.act
+
+/** An error about an effect, whose line is no longer on the stack. */
+const noticedLate = (error: SimulationError): SimulationError =>
+  Object.assign(error, { culprit: 'unknown' })
 
 /** One generator and its state. */
 export class Runner implements Waiter, Task {
@@ -124,12 +136,12 @@ export class Runner implements Waiter, Task {
       }
       site.steps++
       kernel.current = this
-      if (++kernel.stepsAtThisInstant > STEPS_AT_ONE_INSTANT) throw this.stuck()
+      if (++kernel.stepsAtThisInstant > STEPS_AT_ONE_INSTANT) throw this.stuck(answer)
 
       setPerformer(this)
       const result = generator.next(answer)
       if (this.failure !== undefined) throw this.failure
-      if (hasUnclaimed()) throw this.forgotten()
+      if (hasUnclaimed()) throw noticedLate(this.forgotten())
       if (result.done === true) {
         this.finish(result.value)
         return
@@ -150,7 +162,9 @@ export class Runner implements Waiter, Task {
         case Op.sleep: {
           const ms = effect.amount
           if (!(ms >= 0))
-            throw new SimulationError(`sleep(${ms}): a duration is a number of ms, 0 or more`)
+            throw noticedLate(
+              new SimulationError(`sleep(${ms}): a duration is a number of ms, 0 or more`),
+            )
           const dueMs = quantise(kernel.nowMs + ms / site.monotonicRate)
           this.sleepDueMs = dueMs
           this.frozenBeforeMs = site.frozenMs
@@ -299,6 +313,8 @@ export class Runner implements Waiter, Task {
 
   private finish(value: unknown): void {
     this.kill()
+    if (this.kernel.recording && this.done === undefined)
+      this.kernel.host.returned?.(this.name, this.origin)
     this.done?.fire(this.doneTag, value)
   }
 
@@ -320,10 +336,14 @@ export class Runner implements Waiter, Task {
     )
   }
 
-  private stuck(): SimulationError {
-    return new SimulationError(
+  private stuck(answer: unknown): SimulationError {
+    const error = new SimulationError(
       `took ${STEPS_AT_ONE_INSTANT} steps without virtual time moving on; a loop that waits must sleep() or receive()`,
     )
+    // One more step shows where the loop is. Without a performer, it ends at its first effect.
+    setPerformer(undefined)
+    error.culprit = stackOfLastEffect(() => this.generator.next(answer))
+    return error
   }
 }
 

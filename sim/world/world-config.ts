@@ -45,6 +45,8 @@ export interface Observer {
   handled?(server: Server): void
   /** The code of the lock has looked for SIGTERM, or handles it. */
   stopNoticed?(): void
+  /** A process for which nobody waits has returned. Only called while traffic is recorded. */
+  returned?(process: string, origin: Origin): void
   /** A server will end a session after this time, even if it is in use. */
   deadline?(afterMs: number): void
   /** One line of a full trace, facts included; only if given. */

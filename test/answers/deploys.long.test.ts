@@ -44,7 +44,7 @@ const STOP = { kind: 'stop', node: 'client-1', at: GRANTED } as const
 const answerOf = answersOn('deploys', ONLY_DEFECTS)
 
 describe.each(WRONG)('%s', (name) => {
-  it('shows its defect in 200 plans with the usual faults, even without a fixed run', async () => {
+  it('shows its defect in 200 plans with the usual faults, even without a systematic run', async () => {
     const lock = await lockNamed(name)
     const shows = (_: unknown, number: number): boolean =>
       runForFailures(new Runner(lock), planOfRun(lock, { seed: 0 }, number)).failures.some(
@@ -53,7 +53,7 @@ describe.each(WRONG)('%s', (name) => {
     expect(Array.from({ length: 200 }).some(shows)).toBe(true)
   })
 
-  it('shows it in a campaign of a single run, by a fixed run', async () => {
+  it('shows it in a campaign of a single run, by a systematic run', async () => {
     expect(namesOf(answerOf(await lockNamed(name), { runs: 1 }).defects)).toContain('stops-early')
   })
 

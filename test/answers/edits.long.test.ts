@@ -21,8 +21,8 @@ const NEW_EXPIRY = versionsOf('dynamo-nowait.mjs#published', 'dynamo-nowait.mjs#
 describe('diff', () => {
   it('does not fail for a defect that the repair uncovers, nor for the limits of a lease', async () => {
     const { code, text } = await diffOn(NEW_EXPIRY, `--runs ${runs.model}`, ['cut-off'])
-    expect(text).toMatch(/a defect that was hidden in \S+ not-renewed/)
-    expect(text).toContain('a new limit, cut-off')
+    expect(text).toMatch(/a defect that was hidden in \S+ client-1 does not renew its lease/)
+    expect(text).toContain('a new limitation: two clients get in when the holder cannot reach')
     expect(code).toBe(0)
   })
 
@@ -41,15 +41,15 @@ describe('diff', () => {
   it('shows with --fencing all that tokens end the harm of a pause, but not that of lost data', async () => {
     const flags = `--runs ${runs.realCode} --fencing all --faults pause,crash,failover`
     const { code, text } = await diffOn(NEW_TOKENS, flags, ['late', 'forgets', 'failover'])
-    expect(text).toMatch(/no longer found:.* ✓ late two clients get in when a client is paused/)
-    expect(text).not.toMatch(/✓ (forgets|failover)/)
+    expect(text).toMatch(/no longer found:.* ✓ two clients get in when a client is paused/)
+    expect(text).not.toMatch(/✓ two clients get in when (redis restarts|a replica)/)
     expect(code).toBe(0)
   })
 
   it('finishes examining its candidate when the time is over', async () => {
     const versions = versionsOf('renewing.sim.mjs', 'plain-del.sim.mjs')
     const { code, out } = await locksim(['diff', ...versions, '--time', '1ms', '--workers', '1'])
-    expect(unwrapped(out)).toContain('it has the defect ends-other')
+    expect(unwrapped(out)).toContain('it has a defect (a request ends a lock that is not its own)')
     expect(code).toBe(1)
   })
 })
@@ -83,7 +83,7 @@ describe('check', () => {
   it('names the repair, and does not blame the defect that it uncovers', async () => {
     const { before, after } = await checked(NEW_EXPIRY)
     const { differences, notes } = after.check(before.record())
-    expect(notes).toContain('the defect never-expires is no longer found')
+    expect(notes.join()).toMatch(/no longer found.* the lock of a dead client does not end/)
     expect(differences.filter(({ kind }) => kind === 'broken' || kind === 'fails')).toEqual([])
   })
 })

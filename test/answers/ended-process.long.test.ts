@@ -23,7 +23,7 @@ describe('an operation on pg without listeners for errors', () => {
   it('gets a seed, the advice, and a command that repeats the end of its process', async () => {
     const { locksim } = project()
     const { out, text } = await locksim(FUZZ)
-    expect(out.split('\n')[1]).toMatch(/^! its own code ended a process in \d+ of 10 runs/)
+    expect(out).toMatch(/^! its own code ended a process in \d+ of 10 random runs/m)
     const [, death = ''] = /seed \d+: (the process of .*? read ECONNRESET) /.exec(text) ?? []
     expect(text).toContain(`${death} (in pg, listen to \`error\` on the pool and on each client)`)
     expect(death).not.toBe('')

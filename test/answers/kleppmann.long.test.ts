@@ -41,7 +41,9 @@ describe('a run in which fencing saves the data', () => {
 describe('a headline', () => {
   it('begins with the decisive fault, and not with the partition that prepares it', async () => {
     const { text } = await screenOf('run redlock --scenario clock-jump')
-    expect(text).toMatch(/^✗ redlock: the wall clock of redis-3 .*; earlier, client-1 was partit/)
+    expect(text).toMatch(
+      / ✗ redlock violates mutual exclusion: the wall clock of redis-3 .*; earlier, client-1 was partit/,
+    )
   })
 })
 
@@ -53,7 +55,7 @@ describe('a story', () => {
 
   it('calls a grant lost only if its server comes back without it', async () => {
     const kept = await screenOf('run db-insert --scenario crash')
-    expect(kept.text).toContain('still has the lock of client-1')
+    expect(kept.text).toMatch(/database crashes and restarts .* INSERT .* → duplicate key/)
     expect(kept.text).not.toContain('is lost')
     const lost = await screenOf('run redis-set-px --scenario crash')
     expect(lost.text).toContain('the grant to client-1 is lost')
@@ -62,10 +64,10 @@ describe('a story', () => {
 
 describe('the scenario', () => {
   it.each([
-    ['client-crash', 'db-insert', 1, /client-1 crashed .* no client got the lock/],
+    ['client-crash', 'db-insert', 1, /client-1 crashes .* no client got the lock/],
     ['client-crash', 'postgres-advisory', 0, /client-1 crashes .* client-2 gets the lock/],
     ['client-crash', 'zk-sequential', 0, /client-1 crashes .* client-2 gets the lock/],
-    ['crash', 'db-insert', 1, /database crashed/],
+    ['crash', 'db-insert', 1, /database crashes/],
     ['partition', 'redlock', 1, /partitioned from redis-1…5 and store .* overwrote/],
     ['partition', 'zk-sequential', 1, /zookeeper-3 and store .* overwrote/],
   ])('%s gives %s the exit code %i', async (scenario, lock, exitCode, story) => {
@@ -103,6 +105,6 @@ describe('the description of a lock', () => {
     const { table } = JSON.parse((await locksim(['describe', 'db-insert', '--json'])).out)
     expect(table[1]).toMatchObject({ column: 'holder-dies', word: 'stuck' })
     const { out } = await locksim(['run', '--plan', JSON.stringify(table[1].plan)])
-    expect(out).toContain('violated: deadlock-freedom')
+    expect(out).toMatch(/^⊘ liveness +violated/m)
   })
 })

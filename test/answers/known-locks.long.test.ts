@@ -1,4 +1,4 @@
-/** The answer on each known lock, from its fixed runs. */
+/** The answer on each known lock, from its systematic runs. */
 
 import { expect, it } from 'vitest'
 import { answerRun } from '../../runs/explain/answer/run-answer.ts'
@@ -26,7 +26,7 @@ const expectWholeExamination = ({ result: { examination } }: Answer): void => {
   expect(examination.runs).toBeGreaterThan(40)
 }
 
-it.each(KNOWN_LOCKS)('the fixed runs give the right answer on %s', async (title, truth) => {
+it.each(KNOWN_LOCKS)('the systematic runs give the right answer on %s', async (title, truth) => {
   const lock = await lockNamed(truth.lock)
   const request = requestFor(truth, lock)
   const answer = fixedAnswerOf(

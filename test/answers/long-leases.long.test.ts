@@ -44,8 +44,10 @@ describe('a lease of hours', () => {
       'fuzz ./slow.sim.mjs --faults message --accept late',
     )
     expect(code).toBe(4)
-    expect(out.split('\n').slice(0, 9).join(' ')).toMatch(/lease +30,000 s.* wrong unit\? /)
+    expect(out.slice(out.indexOf('? no violation')).split('\n').slice(0, 9).join(' ')).toMatch(
+      /lease +30,000 s.* wrong unit\? /,
+    )
     expect(text).toContain('if you meant 30 s, write EX 30 or PX 30000')
-    expect(text).toContain('then 10 runs')
+    expect(text).toContain('and 10 random runs')
   })
 })

@@ -1,4 +1,4 @@
-/** Compares an answer with the right one: the first line, the defects, the limits and the repair. */
+/** Compares an answer with the right one: the headline, the defects, the limits and the repair. */
 
 import { adviceText } from '../../runs/output/text/answer-text.ts'
 import { namesOf, unwrapped } from './answer-of.ts'
@@ -50,15 +50,18 @@ const repairsOfDefects = (truth: Truth, defects: Answer['defects']): readonly st
 const repairsIn = (truth: Truth, { screen, defects, limits }: Answer): readonly string[] => {
   if (!isBrokenLock(truth))
     return [limits.find(({ ending }) => ending.name !== 'long-work')?.repair.text ?? '']
-  // A row on the whole answer is about what the screen says.
+  // A row on the whole answer is about what the screen says, or the replay of a further defect on it.
   if (truth.may !== undefined)
-    return [...screen.matchAll(/^fix: (.*(?:\n {7}.*)*)/gm)].map(([, fix = '']) => unwrapped(fix))
+    return [
+      ...[...screen.matchAll(/^fix: (.*(?:\n {7}.*)*)/gm)].map(([, fix = '']) => unwrapped(fix)),
+      ...repairsOfDefects(truth, defects.slice(1)),
+    ]
   return repairsOfDefects(truth, defects)
 }
 
-const firstLineFor = (truth: Truth): RegExp | undefined => {
-  if (isBrokenLock(truth)) return /^[✗⊘] \S+ has a defect: /
-  return truth.may === undefined ? undefined : /^! \S+: no defect found in its code, but /
+const headlineFor = (truth: Truth): RegExp | undefined => {
+  if (isBrokenLock(truth)) return / [✗⊘] \S+ violates [^:]+: [^:]*\. This is a defect\./
+  return truth.may === undefined ? undefined : / ! \S+: no defect found in its code, but /
 }
 
 /** What is wrong with an answer. */
@@ -73,7 +76,7 @@ export const mistakesIn = (truth: Truth, answer: Answer): readonly string[] => {
     ...inLimits(truth, answer),
     ...answer.defects.flatMap(({ evidence }) => misplacedSteps(evidence)),
     ...unshownLimits(screen),
-    ...lacking('the first line', firstLineFor(truth), [screen]),
+    ...lacking('the headline', headlineFor(truth), [unwrapped(screen)]),
     ...lacking('the screen', truth.shows, [unwrapped(screen)]),
     ...(truth.fix === null
       ? repairsOfDefects(truth, answer.defects).map((text) => `the repair ${text}`)

@@ -7,6 +7,7 @@ import type { AnyLock } from '#algorithms'
 import { commandIn } from '../support/helpers/command-in.ts'
 import { redisOf } from '../support/helpers/edited-locks.ts'
 import { beyondScreen, locksim } from '../support/helpers/on-a-page.ts'
+import { belowVerdicts, headlineIn } from '../support/helpers/report-parts.ts'
 import { lockNamed, namesOf, referenceIn, unwrapped } from './answer-of.ts'
 import { answersOn } from './saved-answers.ts'
 
@@ -33,7 +34,7 @@ describe('is my ordinary Redis lock safe?', () => {
     })
     expect([namesOf(defects), namesOf(limits)]).toEqual([[], ['forgets', 'failover']])
     expect(unwrapped(screen)).toMatch(
-      /^! tokens: no defect found .* data, if forgets redis restarts/,
+      / ! tokens: no defect found .* data, if forgets redis restarts/,
     )
     expect(limits.map(({ repair }) => repair.text).join()).not.toContain('token')
     expect(limits.some(({ anyLease }) => anyLease)).toBe(false)
@@ -48,10 +49,10 @@ describe('is my ordinary Redis lock safe?', () => {
     const line = 'fuzz ./fenced-lock.sim.ts --runs 50 --fencing all'
     const { code, out, err, text } = await project.locksim(`${line} --html pages`)
     const answer = 'fenced-lock: no defect found, and it protected your data in these runs'
-    expect(text).toMatch(new RegExp(`^✓ ${answer}`))
-    expect(text).toContain('50 runs with persistence=always, replication=none')
+    expect(text).toMatch(new RegExp(` ✓ ${answer}`))
+    expect(text).toContain('50 random runs with persistence=always, replication=none')
     expect(readFileSync(join(project.folder, 'pages/index.html'), 'utf8')).toContain(answer)
-    expect([code, err, beyondScreen(out)]).toEqual([0, '', []])
+    expect([code, err, beyondScreen(belowVerdicts(out))]).toEqual([0, '', []])
     expect(await project.locksim(`${line} --service persistence=none`)).toMatchObject({
       code: 1,
       text: expect.stringMatching(/^! .*restarts/),
@@ -66,15 +67,17 @@ describe('does my renewal work?', () => {
       const { defects, screen } = answerOf(await lockNamed(name), { runs: 200 })
       expect(defects).toMatchObject([{ ending: { name: 'not-renewed' }, anyLease: false }])
       expect(unwrapped(screen)).toMatch(
-        /^✗ \S+ has a defect: client-\d loses the lock 10 s into its work\. No fault is needed/,
+        / ✗ \S+ violates mutual exclusion: client-\d loses the lock 10 s into its work\. This is a defect\. No fault is needed/,
       )
     },
   )
 
   it('shows the bare PEXPIRE with its line and its reply', async () => {
     const { screen } = answerOf(await lockNamed('bare-pexpire.sim.mjs'), { runs: 50 })
-    expect(screen).toMatch(/^✗ bare-pexpire has a defect: client-\d renews the lock of client-\d\./)
-    expect(screen).toMatch(/\(lock\.mjs:\d+\):\s+PEXPIRE my-lock 10000 → 1/)
+    expect(headlineIn(screen)).toBe(
+      'bare-pexpire violates ownership: client-1 renews the lock of client-2.',
+    )
+    expect(screen).toMatch(/PEXPIRE my-lock 10000 \(line 27\) → 1[^]*lock\.mjs:27/)
   })
 
   it('is found although a store that checks tokens hides the harm', async () => {
@@ -109,15 +112,14 @@ describe('what do I change?', () => {
     const lock = referenceIn('plain-del.sim.mjs')
     const { out } = await locksim(['fuzz', lock, '--until', 'defect', '--faults', 'pause'])
     const text = unwrapped(out)
-    expect(text).toMatch(/^✗ plain-del has a defect: client-\d removes the lock of client-\d/)
-    expect(text).toMatch(/\(lock\.mjs:40\): DEL my-lock → 1 before: held by client-2/)
+    expect(text).toMatch(/ ✗ plain-del violates ownership: client-\d removes the lock of client-\d/)
+    expect(text).toMatch(/DEL my-lock \(line 40\) → 1 the lock was held by client-2/)
     expect(text).toContain('fix: compare the owner and delete in one step')
-    expect(beyondScreen(out)).toEqual([])
   })
 
   it.each([
-    ['que-pool', /advisory unlock → database: false.* fix: unlock on the connection/],
-    ['goodjob-twice', /advisory unlock → database: true.* fix: unlock as often/],
+    ['que-pool', /pg_advisory_unlock 'lock' \(line \d+\) → false.* fix: unlock on the connection/],
+    ['goodjob-twice', /pg_advisory_unlock 'lock' \(line \d+\) → true.* fix: unlock as often/],
   ])(
     'for %s is not a TTL, and the story of a run has the reply that explains it',
     async (name, expected) => {

@@ -3,6 +3,7 @@
 import { afterAll, describe, expect, it } from 'vitest'
 import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
+import { titleOf } from '#checkers'
 import { answerRun, withAnswer } from '../../runs/explain/answer/run-answer.ts'
 import { planFor } from '../../runs/plans/random/request.ts'
 import { runPageOf } from '../../runs/commands/play/run-page.ts'
@@ -19,29 +20,26 @@ import { scenarios } from '../../runs/plans/scenarios/index.ts'
 import { highlightsOf } from '../../runs/explain/story/highlights.ts'
 import { storyOf } from '../../runs/explain/story/story.ts'
 import { describePages } from '../support/helpers/pages.ts'
+import { belowVerdicts, unwrapped } from '../support/helpers/report-parts.ts'
 import { repairIn, repairLine } from './repair-line.ts'
 
 /** A terminal of 24 lines, with one for the prompt. */
 const LINES_MAX = 23
 
-/** No row of a cause and no price is dropped to fit the screen, so these take a line or two more. */
-const LONGER = [
-  // The board of five nodes and their long names leave 35 columns for sentences.
-  'three-phase-commit under pre-commit-partition',
-  'hazelcast-fenced-lock under partition',
-]
+/** No row of a cause and no price is dropped to fit the screen, so these take a few lines more. */
 const LONGER_TIMELINES = [
-  ...LONGER,
-  'kubernetes-lease under partition',
-  'redis-setnx-getset-published under partition',
-  'redis-setnx-getset-published under late-reply',
+  ...['db-for-update', 'mysql-get-lock', 'postgres-advisory'].map(
+    (lock) => `${lock} under late-write`,
+  ),
   ...[
+    'db-insert',
     'db-insert-blocking',
     'db-insert-reentrant',
-    'db-insert-sweeper',
-    'spring-jdbc-lock',
+    'db-queue',
     'redis-queue',
     'redis-token-list',
+    'shedlock',
+    'spring-jdbc-lock',
   ].map((lock) => `${lock} under failover`),
 ]
 
@@ -91,6 +89,10 @@ const linesOf = (text: string): readonly string[] => text.trimEnd().split('\n')
 const heightOf = (text: string): number =>
   linesOf(text).reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / 80)), 0)
 
+/** The steps of a defect are all needed. */
+const canDropSteps = ({ answer }: Reports['input']): boolean =>
+  answer.findings[0]?.evidence === undefined
+
 describe.each(algorithms)('under each scenario, $name', (lock) => {
   it('has the same repair in every report', () => {
     expect(reportsOf(lock).length).toBeGreaterThan(3)
@@ -102,27 +104,28 @@ describe.each(algorithms)('under each scenario, $name', (lock) => {
   })
 
   describe('has a brief report of a violation that', () => {
-    it('fits a terminal of 80 columns and 24 lines', () => {
-      for (const { what, brief } of violationsOf(lock))
-        expect([what, heightOf(brief) > LINES_MAX]).toEqual([what, LONGER.includes(what)])
+    it('fits a terminal of 80 columns and 24 lines below its verdicts, unless the cause needs more steps', () => {
+      for (const { what, brief } of violationsOf(lock).filter(({ input }) => canDropSteps(input)))
+        expect([what, heightOf(belowVerdicts(brief)) > LINES_MAX]).toEqual([what, false])
     })
 
-    it('begins with one sentence, whose sign is that of the exit code', () => {
-      const signs = { 0: /^~ /, 1: /^(?:✗|⊘|✗⊘) /, 2: /^! /, 3: /^! /, 4: /^\? / } as const
+    it('has a headline of one sentence, whose sign is that of the exit code', () => {
+      const signs = { 0: '~', 1: '✗|⊘|✗⊘', 2: '!', 3: '!', 4: '\\?' } as const
       for (const { input, brief } of violationsOf(lock)) {
-        const [first = ''] = brief.split('\n\n')
         const { exitCode } = answerRun(input, { effort: 'defects' })
-        const isSaved = exitCode === 1 && first.includes('Fencing kept the data safe')
-        expect(first).toMatch(isSaved ? /^! / : signs[exitCode])
-        expect(first.split('\n✓ Fencing')[0]?.replace(/\s+/g, ' ')).toMatch(
-          /(?:: (?:without any fault|even without its faults),|; then) \S.*[^.]$/,
+        const isSaved = exitCode === 1 && brief.includes('Fencing kept the data safe')
+        expect(brief).toMatch(
+          new RegExp(`^(?:${isSaved ? '!' : signs[exitCode]}) ${lock.name} violates `, 'm'),
+        )
+        expect(unwrapped(brief)).toMatch(
+          / violates [^:]+(?:: (?:without any fault|even without its faults), |: .*; then |: .* This is a defect)/,
         )
       }
     })
 
     it('names every violated guarantee', () => {
       for (const { input, brief } of violationsOf(lock))
-        for (const { guarantee } of input.story.clashes) expect(brief).toContain(guarantee)
+        for (const { guarantee } of input.story.clashes) expect(brief).toContain(titleOf(guarantee))
     })
 
     it('gives options that prevent the violation, where it names any', () => {
@@ -176,9 +179,9 @@ describe.each(algorithms)('under each scenario, $name', (lock) => {
       }
     })
 
-    it('fits a terminal of 24 lines', () => {
+    it('fits a terminal of 24 lines below its verdicts', () => {
       const longer = reportsOf(lock)
-        .filter(({ timeline }) => linesOf(timeline).length > LINES_MAX)
+        .filter(({ timeline }) => linesOf(belowVerdicts(timeline)).length > LINES_MAX)
         .map(({ what }) => what)
       expect(longer.filter((what) => !LONGER_TIMELINES.includes(what))).toEqual([])
     })

@@ -90,12 +90,12 @@ it.each([
   ['db-insert', /gets the lock .* crashes .* times since .* → duplicate key/],
   [
     'stale-then-delete.sim.mjs',
-    /SELECT 1 .* INSERT .* DELETE .* cause: .* 22 │ if \(stale.* fix: check/,
+    /cause: .* SELECT 1 .* INSERT .* DELETE .* 22 │ if \(stale.* fix: check/,
   ],
-  ['two-keys-any-order.sim.mjs', /account:b is set by .* has account:. and waits for .* one order/],
+  ['two-keys-any-order.sim.mjs', /has account:. and waits for .* account:b is set by .* one order/],
   ['later-writer.mjs#published', /does the reverse .* fix: wait only for entries/],
-  ['row-cached.mjs#published', /until <= now\(\) .* never sent again.* fix: do not count/],
-  ['../ladder/missed-delete.mjs', /comparison failed .* fix: begin to listen/],
+  ['row-cached.mjs#published', /never sent again.* until <= now\(\) .* fix: do not count/],
+  ['../ladder/missed-delete.mjs', /comparison failed.* fix: begin to listen/],
   ['renew-in-ms.sim.mjs', /ran: GET .*; PEXPIRE .* fix: correct the unit/],
   [
     'generation.sim.mjs',
@@ -125,6 +125,6 @@ it('the story of a request that is delivered twice has the effect of its copy', 
 it('the story of a waiter shows the release that it has missed', async () => {
   const request = { runs: 500, faults: [], effort: 0 }
   expect(unwrapped(wholeAnswerOf(await lockNamed('zk-writelock'), request).screen)).toMatch(
-    /DELETE .* after: held by client-(\d) .* client-\1 sends in acquire: EXISTS .* → no node/,
+    /DELETE .* is now held by client-(\d) .* client-\1’s acquire sends EXISTS .* → no node/,
   )
 })

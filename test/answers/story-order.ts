@@ -6,11 +6,11 @@ import type { Row } from '../../runs/explain/story/rows.ts'
 /** The steps that come before their cause, or that a dead client takes. */
 export const misplacedSteps = (evidence: Evidence = []): readonly string[] =>
   evidence.flatMap(({ atMs, text, request }, index) => {
-    const [client] = text.split(' ')
+    const [client] = text.split(/[ ’,]/)
     const earlier = evidence.slice(0, index)
     const isDead = earlier.some((one) => one.text === `${client} crashes`)
     const isEarly = earlier.some((one) => one.atMs > atMs)
-    const acts = /^\S+ (?:sends|gets the lock)/.test(text) && !text.includes('under way')
+    const acts = /^client-\d+\b.*(?: sends$| gets the lock)/.test(text)
     const refusedBefore = earlier.some(
       (one) =>
         one.atMs === atMs &&

@@ -19,6 +19,7 @@ import { fuzzJsonSchema } from '../../runs/output/json/fuzz-json.ts'
 import { run } from '../../runs/engine/runner/runner.ts'
 import { commandIn } from '../support/helpers/command-in.ts'
 import { beyondScreen, onAPage, widest } from '../support/helpers/on-a-page.ts'
+import { belowVerdicts } from '../support/helpers/report-parts.ts'
 import { typedFor } from '../support/helpers/typed-line.ts'
 import { answerIn, referenceIn, unwrapped } from './answer-of.ts'
 import { knownLock } from './known/index.ts'
@@ -127,22 +128,27 @@ describe('a whole campaign', () => {
     expect((await campaignOf(lock)).result.found[0]?.ending).toEqual(ending)
   })
 
-  it('answers correct code on Redis on one screen: its profile, then a line and a repair for each limit', async () => {
+  it('answers correct code on Redis with its verdicts, and on one screen with its profile, then a line and a repair for each limit', async () => {
     const { screen } = answerIn((await campaignOf('renewing.sim.mjs')).result)
     const lines = screen.trimEnd().split('\n')
-    expect(lines[0]).toBe('! renewing: no defect found in its code, but such locks have limits.')
+    expect(lines[0]).toMatch(/^! mutual exclusion +violated: two clients worked at once/)
+    expect(lines).toContain(
+      '! renewing: no defect found in its code, but such locks have known limitations.',
+    )
     expect(screen).toMatch(/^ {2}lease +10 s, renewed after 3.3 s/m)
     expect(screen).toMatch(/ if\n {2}late +a client is paused .* → fencing tokens$/m)
     expect(screen).toMatch(/ redis restarts without its data +→ appendfsync always$/m)
     expect(screen).toMatch(/ a replica is promoted in a failover +→ synchronous durability$/m)
-    expect(lines.length).toBeLessThan(24)
+    expect(beyondScreen(belowVerdicts(screen))).toEqual([])
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(80)
   })
 
-  it('answers defective code on Redis on one screen: its defect, then the names of its limits', async () => {
+  it('answers defective code on Redis with its defect, then the names of its limits', async () => {
     const { code, out } = await (await campaignOf('bare-pexpire.sim.mjs')).print({})
-    expect(unwrapped(out)).toMatch(/^✗ bare-pexpire has a defect: .* Limits of such locks: late/)
-    expect([code, beyondScreen(out)]).toEqual([1, []])
+    expect(unwrapped(out)).toMatch(
+      / ✗ bare-pexpire violates ownership: .* Known limitations \(see --full\): late/,
+    )
+    expect(code).toBe(1)
   })
 
   it('shows what was violated and how, what was covered, and the command that repeats it', async () => {
@@ -151,10 +157,12 @@ describe('a whole campaign', () => {
       const { code, out, err } = await print({ full: true }, {}, columns)
       expect([code, err]).toEqual([1, ''])
       expect(widest(out)).toBeLessThanOrEqual(columns)
-      expect(out).toMatch(/^✗ exclusion\/effect +in \d+ of 1,?000 runs,\s+first\s+in\s+run\s+\d+$/m)
-      expect(out).toMatch(/^✗ lost-update/m)
-      expect(out).toContain('how exclusion/effect is violated')
-      expect(out.replace(/\s+/g, ' ')).toMatch(/clients competed in \d+ % of them/)
+      expect(unwrapped(out)).toMatch(
+        /exclusion\/effect was violated in .* \d+ of 1,000 random runs, first in run \d+/,
+      )
+      expect(out).toMatch(/^✗ redis-set-px violates lost-update/m)
+      expect(unwrapped(out)).toMatch(/held.* deadlock-freedom/)
+      expect(out.replace(/\s+/g, ' ')).toMatch(/clients competed in \d+ % of those/)
       expect(out).toMatch(
         /^✗ redis-set-px violated exclusion\/effect\nagain: npx locksim fuzz redis-set-px --runs 1000 --seed 0\n$/m,
       )
@@ -162,11 +170,11 @@ describe('a whole campaign', () => {
     }
   })
 
-  it('fits on one screen unless everything is asked for', async () => {
+  it('fits on one screen below its verdicts, unless everything is asked for', async () => {
     const { print } = await campaignOf('redis-set-px')
     const { out } = await print({})
-    expect(out).toMatch(/^! redis-set-px: no defect found/)
-    expect(out.split('\n').length).toBeLessThanOrEqual(24)
+    expect(belowVerdicts(out)).toMatch(/^! redis-set-px: no defect found/)
+    expect(beyondScreen(belowVerdicts(out))).toEqual([])
     expect(out).toMatch(
       /\nmore: {2}--full shows each counterexample; `limit` finds the shortest pause\n/,
     )

@@ -69,8 +69,10 @@ describe('check, for people', () => {
     const { code, out, err } = await check()
     expect(code).toBe(1)
     expect(err).toBe('')
-    expect(out).toMatch(/^✗ {2}redis-set-px {2}1 difference in 1 counterexample, 5 fresh runs\n/)
-    expect(out).toContain('✗ exclusion/effect should hold: still violated, by the same run')
+    expect(out).toMatch(
+      /^✗ {2}redis-set-px {2}1 difference in 1 counterexample, \d+ systematic runs, 5\s+fresh\s+runs\n/,
+    )
+    expect(out).toContain('  exclusion/effect should hold: still violated, by the same run')
     expect(out).toContain('▶ client-1 is paused for 15 s')
     const command = / {2}(npx locksim check \S+ --runs 5 --update)\n$/.exec(out)?.[1]
     expect(command).toBe(`npx locksim check ${folder} --runs 5 --update`)
@@ -81,7 +83,7 @@ describe('check, for people', () => {
 
   it('ends with a command that runs the counterexample again', async () => {
     const { out } = await check()
-    const again = /again: npx locksim (replay \S+)/.exec(out)?.[1] ?? ''
+    const again = /show: +npx locksim (replay \S+)/.exec(out)?.[1] ?? ''
     const { code, out: told } = await locksim(`${again} --full`)
     expect(code).toBe(1)
     expect(told).toContain(`hash ${counterexample.hash}`)
@@ -90,8 +92,8 @@ describe('check, for people', () => {
   it('shows the similar plan that still violates the guarantee after the lock was changed', async () => {
     const { out } = await whileEdited(withLongerLease, () => check())
     expect(out).toContain('still violated, by a similar plan')
-    expect(out).toMatch(/✗ client-2 +writes 1 over 1\n/)
-    const plan = /again: npx locksim run redis-set-px --plan '(.*)' --guarantee /.exec(out)?.[1]
+    expect(out).toMatch(/✗ client-2 writes 1 over client-1’s 1\n/)
+    const plan = /show: +npx locksim run redis-set-px --plan '(.*)' --guarantee /.exec(out)?.[1]
     const again = ['run', 'redis-set-px', '--plan', plan ?? '', '--guarantee', 'exclusion/effect']
     expect((await whileEdited(withLongerLease, () => locksim(again))).code).toBe(1)
   })
@@ -111,7 +113,7 @@ describe('check, for people', () => {
     const again = await locksim(line)
     expect(again).toMatchObject({ code: 0, err: '' })
     expect(again.out).toMatch(
-      /^✓ {2}redis-set-px {2}as recorded: \d+ counterexamples?, 5 fresh runs\n {2}searched: .*\n {2}left out: .*\n$/,
+      /^✓ {2}redis-set-px {2}as recorded: \d+ counterexamples?, \d+ systematic runs, 5\s+fresh\s+runs\n {2}searched: .*\n {2}left out: .*\n$/,
     )
     expect((await locksim([...line, '--update'])).out).toContain('nothing was written')
   })
@@ -202,9 +204,9 @@ describe('check, for machines', () => {
     expect(file).toBe(path)
     expect(readFileSync(path, 'utf8').split('\n')[Number(line) - 1]).toContain('"guarantee"')
     expect(title).toBe('redis-set-px%3A exclusion/effect violated')
-    expect(message).toMatch(/^100%25 <b>/)
+    expect(message).toMatch(/^redis-set-px violates mutual exclusion: client-1 was paused/)
     expect(message).toContain('%0Aexclusion/effect should hold: still violated, by the same run%0A')
-    expect(message).toContain('%0A15,052.5 ms  ✗ client-1: writes 1 over 1%0A')
+    expect(message).toContain('%0A 15.053 s ✗ client-1 writes 1 over client-2’s 1%0A')
     expect(message).toMatch(new RegExp(`%0Aagain: npx locksim replay ${path}$`))
   })
 
@@ -226,7 +228,7 @@ describe('check, for machines', () => {
       failure: {
         '@_type': 'broken',
         '@_message': 'exclusion/effect should hold: still violated, by the same run',
-        '#text': expect.stringContaining('client-1: gets the lock') as string,
+        '#text': expect.stringContaining('client-1 gets the lock') as string,
       },
     })
     expect(text).not.toMatch(/[^\P{Cc}\t\n\r]|\p{Surrogate}|[\uFFFE\uFFFF]/u)
@@ -247,22 +249,22 @@ describe('check, for machines', () => {
       expect(run?.tool.driver.rules?.[ruleIndex ?? -1]?.id).toBe(ruleId)
       expect(level).toBe('error')
       expect(message.text).toContain('exclusion/effect should hold')
-      expect(message.text).toContain('{{0}} \\[a\\](b)')
       const place = locations?.[0]?.physicalLocation
       expect(decodeURIComponent(place?.artifactLocation?.uri ?? '')).toBe(join(folder, FILE))
       expect(place?.region?.startLine).toBeGreaterThan(0)
     }
   })
 
-  it('leaves brackets that are no link as they are, because many viewers of SARIF show the backslashes', async () => {
-    const own = join(root, 'brackets')
-    writeCounterexample(own, { ...counterexample, sentence: 'locks[0] was lost at C:\\data' })
-    const line = ['check', own, '--workers', '1', '--runs', '5']
-    await locksim([...line, '--sarif', report('brackets.sarif')])
-    const { runs } = JSON.parse(readFileSync(report('brackets.sarif'), 'utf8')) as Log
-    expect(runs[0]?.results?.[0]?.message.text).toMatch(
-      /^redis-set-px: locks\[0\] was lost at C:\\data\n/,
-    )
+  it('escapes only brackets that are a link, because many viewers of SARIF show the backslashes', async () => {
+    const messageFor = async (name: string) => {
+      writeCounterexample(join(root, name), counterexample)
+      const line = ['check', join(root, name), '--workers', '1', '--runs', '5']
+      await locksim([...line, '--sarif', report('brackets.sarif')])
+      const { runs } = JSON.parse(readFileSync(report('brackets.sarif'), 'utf8')) as Log
+      return runs[0]?.results?.[0]?.message.text
+    }
+    expect(await messageFor('locks[0]')).toContain('/locks[0]/')
+    expect(await messageFor('{0} [a](b)')).toContain('/{{0}} \\[a\\](b)/')
   })
 
   it('writes empty reports where everything is as recorded', async () => {
@@ -324,7 +326,7 @@ describe('check of a lock in the project', () => {
       [lock, String(lineOf('setIfAbsent'))],
       [lock, '1'],
     ])
-    expect(out.match(/^✗ exclusion\/effect should hold/gm)?.length).toBeGreaterThan(1)
+    expect(out.match(/^(?:✗ | {2})exclusion\/effect should hold/gm)?.length).toBeGreaterThan(1)
     expect(lines[1]).toMatch(/%0AAlso at this line:%0A- exclusion\/effect violated: /)
     expect(lines[0]).toContain('ownership violated::')
     expect(lines[2]).toContain('fencing untested::fencing should hold, but not offered now')

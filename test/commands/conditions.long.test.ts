@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { toHold } from '../../runs/api/vitest/to-hold.ts'
 import { loadAlgorithms } from '../../runs/user-code/load/load-locks.ts'
 import { commandIn } from '../support/helpers/command-in.ts'
+import { belowVerdicts } from '../support/helpers/report-parts.ts'
 
 const GUESS =
   'the owner is the same for all jobs of a process, as in ./jobs/nightly-report.ts, line 12'
@@ -24,7 +25,7 @@ describe('a guess on which the answer rests', () => {
     'follows the headline of %s, within 80 columns',
     async (command) => {
       const { out } = await project().locksim(command)
-      const [head = ''] = out.split('\n\n')
+      const [head = ''] = belowVerdicts(out).split('\n\n')
       expect(head.replaceAll(/\s+/g, ' ')).toContain(SAID)
       expect(head.startsWith('? only if')).toBe(false)
       expect(Math.max(...head.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80)
@@ -34,7 +35,7 @@ describe('a guess on which the answer rests', () => {
   it('is in the message of a matcher', async () => {
     const [lock] = await loadAlgorithms([join(project().folder, 'a.sim.mjs')])
     const { message } = toHold(lock, 'ownership', { runs: 1, under: [] })
-    expect(message().split('\n\n')[1]?.replaceAll(/\s+/g, ' ')).toContain(SAID)
+    expect(message().split('\n\n')[0]?.replaceAll(/\s+/g, ' ')).toContain(SAID)
   })
 
   it('is a field of the JSON, and in each output of a check', async () => {

@@ -23,17 +23,17 @@ const PLAN = {
   clients: 20,
   eventsMax: 500,
 } as const
-const FIRST_LINE = /^\? redis-set-px, cut off at [\d,.]+ s: no violation, but this run is/
+const HEADLINE = /^\? redis-set-px, cut off at [\d,.]+ s: no violation, but this run is/m
 
 describe('a run that was cut off at its limit of events', () => {
   writeFileSync(at('plan.json'), JSON.stringify(PLAN))
 
   it.each([[['run', '--plan', at('plan.json')]], [['replay', at('plan.json')]]])(
-    '%j says so in its first line, shows no guarantee as held, and exits with 4',
+    '%j says so in its headline, shows no guarantee as held, and exits with 4',
     async (words) => {
       const { code, out } = await locksim(words)
       expect(code).toBe(4)
-      expect(out).toMatch(FIRST_LINE)
+      expect(out).toMatch(HEADLINE)
       expect(out.replaceAll(/\s+/g, ' ')).toContain(
         'the limit of 500 events was reached (eventsMax in the plan)',
       )
@@ -56,7 +56,7 @@ describe('a run that was cut off at its limit of events', () => {
   it('is shown in the same way from its trace, and on its page', async () => {
     const words = ['--trace', at('trace.jsonl'), '--html', at('run.html')]
     await locksim(['run', '--plan', at('plan.json'), ...words])
-    expect((await locksim(['show', at('trace.jsonl')])).out).toMatch(FIRST_LINE)
+    expect((await locksim(['show', at('trace.jsonl')])).out).toMatch(HEADLINE)
     expect(readFileSync(at('run.html'), 'utf8')).toMatch(
       /"tone":"unclear","text":"No violation, but this run was cut off at [\d,.]+ ms"/,
     )
@@ -78,7 +78,7 @@ describe('a run that was cut off at its limit of events', () => {
     const plan = JSON.stringify({ ...PLAN, algorithm: 'no-lock', rounds: 9 })
     const { code, out } = await locksim(['run', '--plan', plan])
     expect(code).toBe(1)
-    expect(out).toMatch(/^✗ no-lock, cut off at [\d,.]+ ms: /)
+    expect(out).toMatch(/^✗ no-lock violates [^]*\n {2}This run was cut off at [\d,.]+ ms\./m)
   })
 })
 

@@ -35,9 +35,13 @@ describe('diff with a version that is worse', () => {
   it('shows the events, what to do, and how to repeat it', () => {
     const { code, out, err } = printed
     expect([code, err]).toEqual([1, ''])
-    expect(out).toMatch(/^✗ file-lock is worse .*\n\n✗ file-lock: the work took .* longer than/)
-    expect(out).toMatch(/✗ redis +client-1 removes the lock of client-2/)
-    expect(unwrapped(out)).toMatch(/ownership was violated in \d+ of \d+ similar runs, with main/)
+    expect(out).toMatch(
+      /^✗ file-lock is worse .*\n\n✗ file-lock violates ownership: client-1 removes the lock of client-2/,
+    )
+    expect(out).toMatch(/^ +\+ const deleted = .*\.del\(me\.lock\)$/m)
+    expect(unwrapped(out)).toMatch(
+      /ownership was violated in \d+ of \d+ similar runs, and with main/,
+    )
     expect(out).toMatch(/^✗ file-lock is worse than main: it violates ownership/m)
     expect(unwrapped(out)).toContain('fix: compare the owner and delete in one step')
     expect(out).toMatch(/^show: {2}npx locksim run \S+lock\.ts --plan '.*' --guarantee ownership$/m)

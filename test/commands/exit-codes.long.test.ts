@@ -84,13 +84,15 @@ describe('a lock that documents nothing and never frees its key', () => {
   ])('fails %s: nobody gets in', async (...words) => {
     const { code, out } = await locksim(words)
     expect(code).toBe(1)
-    expect(concluded(out)).toMatch(/^⊘ .*(violated:? deadlock-freedom|nobody gets in)/)
+    expect(concluded(out)).toMatch(
+      /^⊘ .*(violates liveness|violated:? deadlock-freedom|nobody gets in)/,
+    )
   })
 
-  it('fails fuzz, whose first line says so', async () => {
+  it('fails fuzz, whose verdicts and headline say so', async () => {
     const { code, out } = await locksim(['fuzz', KEEPS_ITS_KEY, '--runs', '20', '--workers', '1'])
     expect(code).toBe(1)
-    expect(out).toMatch(/^⊘ \S+ has a defect: /)
+    expect(out).toMatch(/^⊘ liveness +violated[^]*^⊘ \S+ violates liveness: /m)
   })
 })
 
@@ -110,11 +112,11 @@ describe('a lock that documents what its model does not offer', () => {
 describe('a violation of what a lock does not document', () => {
   const paused = 'run etcd-mutex --scenario gc-pause --fencing all'
 
-  it('leaves the exit code at 0, and is named by the last line, which is no success', async () => {
+  it('leaves the exit code at 0, and is named by the first line, which is no success', async () => {
     const { code, out } = await locksim(paused)
     expect(code).toBe(0)
-    expect(out).toMatch(/^~ etcd-mutex: /)
-    expect(concluded(out)).toBe('~ violated, but not guaranteed by etcd-mutex: exclusion/belief')
+    expect(out).toMatch(/^~ mutual exclusion +violated/)
+    expect(out).toMatch(/^~ etcd-mutex violates mutual exclusion: /m)
     const full = await locksim(`${paused} --full`)
     expect(full.code).toBe(0)
     expect(full.out).toMatch(/^✗ exclusion\/belief +violated/m)
@@ -129,13 +131,15 @@ describe('a violation of what a lock does not document', () => {
   ])('%s: the same of many runs', async (line) => {
     const { code, out } = await locksim(line)
     expect(code).toBe(0)
-    expect(concluded(out)).toMatch(/^~ .*exclusion\/belief was violated, which/)
+    expect(out).toMatch(
+      /^~ (?:mutual exclusion +violated|.*exclusion\/belief was violated, which)/m,
+    )
   })
 
   it('decides where it was asked for', async () => {
     const { code, out } = await locksim(`${paused} --guarantee exclusion/belief`)
     expect(code).toBe(1)
-    expect(concluded(out)).toBe('✗ violated: exclusion/belief')
+    expect(concluded(out)).toContain('The exit code is 1 only because you asked for')
     expect(out).toContain('--fencing all --guarantee exclusion/belief')
     const json = await locksim(`${paused} --guarantee exclusion/belief --json`)
     const { exitCode, verdicts } = JSON.parse(json.out) as {

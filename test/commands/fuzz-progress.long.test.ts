@@ -42,11 +42,11 @@ describe('a terminal', () => {
   it('names each phase, and what has been seen', async () => {
     const all = await activitiesOf('redis-blind-delete', { runs: 60, seed: 0 })
     const phases = all.map(({ phase }) => phase.replace(/ \d+ of \d+/, '').replace(/ \d+$/, 's'))
-    expect([...new Set(phases)]).toEqual(['fixed runs', 'run', 'shrinking', 'trying the fix'])
-    expect(all[0]).toMatchObject({ phase: 'fixed runs', seen: undefined, hint: undefined })
+    expect([...new Set(phases)]).toEqual(['systematic runs', 'run', 'shrinking', 'trying the fix'])
+    expect(all[0]).toMatchObject({ phase: 'systematic runs', seen: undefined, hint: undefined })
     const seen = 'client-1 removes the lock of client-2'
     expect(all).toContainEqual(
-      expect.objectContaining({ phase: expect.stringMatching(/^fixed run/), seen }),
+      expect.objectContaining({ phase: expect.stringMatching(/^systematic run/), seen }),
     )
     expect(all).toContainEqual(expect.objectContaining({ phase: 'run 60 of 60', seen }))
     expect(all.at(-1)).toMatchObject({ seen, hint: 'Ctrl-C shows it now' })
@@ -77,7 +77,7 @@ describe('a terminal', () => {
         interrupt: () => controller.signal,
       })
       expect(code).toBe(130)
-      expect(out).toMatch(/^! renewing: [^]*runs? until interrupted/)
+      expect(out).toMatch(/^! renewing: [^]*runs?\s+until\s+interrupted/m)
       expect(out).not.toContain('Exit code 1')
     },
   )

@@ -51,11 +51,11 @@ describe('locksim fuzz', () => {
   it('saves its counterexamples in a folder, from which the same campaign can be shown again', async () => {
     const out = join(folder, 'kept')
     const line = `fuzz redis-set-px ${small} --full --out ${out}`
-    const first = await locksim(line)
+    const first = await locksim(line, { isLocal: true })
     const kept = readdirSync(out).filter((name) => name.endsWith('.json'))
     expect(kept).toContain('redis-set-px.exclusion-effect.pause-client.any-lease.json')
     for (const name of kept) expect(first.out).toContain(`npx locksim replay ${join(out, name)}`)
-    const alone = await locksim(`fuzz --full --out ${out}`)
+    const alone = await locksim(`fuzz --full --out ${out}`, { isLocal: true })
     expect(alone).toEqual(first)
     const other = await locksim(`fuzz redis-set-px --runs 150 --seed 4 --out ${out}`)
     expect(other.code).toBe(2)

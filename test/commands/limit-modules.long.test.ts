@@ -80,7 +80,7 @@ export const services = { payments: () => ({ status: 200, body: {} }) }`),
     [
       'throws',
       { release: `if (me.name === 'client-2') throw new Error('boom')` },
-      /threw Error: boom\nthis run: npx locksim run /,
+      /threw Error: boom \(planted\.mjs:\d+\)\nthis run: npx locksim run /,
     ],
     [
       'hangs',

@@ -57,12 +57,10 @@ describe('toHold', () => {
   it('fails with a counterexample, the events that explain it, and the faults that it takes', () => {
     const message = broken()
     expect(unwrapped(message)).toMatch(
-      /^my-lock violates exclusion\/effect in \d+ of 500 runs under pause, from seed 0, first in run \d+\. Counterexample: /,
+      /^✗ my-lock violates mutual exclusion: client-1 was paused .* in \d+ of 500 random runs, first in run \d+, under pause, from seed 0 steps: /,
     )
-    expect(message).toMatch(/^ *[\d,.]+ .* ✗ client-\d {2}(reads|writes) /m)
-    expect(message).toMatch(
-      /^Fault.*:\n- client-\d was paused for [^;]*;\s+without\s+it:\s+exclusion\/effect /m,
-    )
+    expect(message).toMatch(/^ *[\d,.]+ m?s ▶ client-1 is paused for /m)
+    expect(message).toMatch(/^ *[\d,.]+ m?s ✗ client-\d writes /m)
   })
 
   it('has no line longer than 80 columns, except for the command, and no colours', () => {
@@ -74,9 +72,9 @@ describe('toHold', () => {
   it('ends with the command that repeats it, with the path of the lock’s file', () => {
     const message = broken()
     expect(repeatOf(message)).toMatch(
-      /^again: npx locksim run \.\/test\/examples\/my-lock\.ts --plan '\{.*\}'$/,
+      /^show: +npx locksim run \.\/test\/examples\/my-lock\.ts --plan '\{.*\}' --guarantee exclusion\/effect$/,
     )
-    const [, plan = ''] = /--plan '(.*)'$/.exec(message) ?? []
+    const [, plan = ''] = /--plan '(.*)'/.exec(message) ?? []
     const { verdicts } = run(parsePlan(JSON.parse(plan)), { algorithm: myLock })
     expect(verdicts.find(({ guarantee }) => guarantee === 'exclusion/effect')?.verdict).toBe(
       'violated',
@@ -90,18 +88,18 @@ describe('toHold', () => {
   it('names a built-in lock, with a command that works', async () => {
     const message = said(() => expect(algorithmNamed('redis-set-px')).toHold('exclusion/effect'))
     const [, plan = ''] =
-      /^again: npx locksim run redis-set-px --plan '(.*)'$/.exec(repeatOf(message)) ?? []
+      /^show: +npx locksim run redis-set-px --plan '(.*)'/.exec(repeatOf(message)) ?? []
     const { code, out } = await onAPage((io) =>
       program(['run', 'redis-set-px', '--plan', plan], io),
     )
-    expect(out).toContain('✗ violated: exclusion/effect')
+    expect(out).toContain('✗ redis-set-px violates mutual exclusion')
     expect(code).toBe(1)
   })
 
   it('gives a line of code for a lock that no command can load', () => {
     const here = defineAlgorithm({ ...myLock, name: 'defined-in-a-test' })
     const message = said(() => expect(here).toHold('exclusion/effect', { under: ['pause'] }))
-    expect(repeatOf(message)).toMatch(/^again: run\(parsePlan\(\{.*\}\), \{ algorithm \}\)$/)
+    expect(repeatOf(message)).toMatch(/^show: +run\(parsePlan\(\{.*\}\), \{ algorithm \}\)$/)
   })
 
   it('takes the names of faults, fault classes and scenarios alike', () => {
@@ -199,7 +197,10 @@ describe('toHold', () => {
     const any = (value: unknown): never => value as never
     const cases: [() => void, string][] = [
       [() => expect(myLock).toHold(any('exclusion/efect')), '(did you mean exclusion/effect?)'],
-      [() => expect(myLock).toHold(any('agreement')), 'expected one of exclusion/service'],
+      [
+        () => expect(myLock).toHold(any('agreement')),
+        'expected one of mutual-exclusion, liveness, exclusion/service',
+      ],
       [() => expect(myLock).toHold('fencing', { under: any(['pauze']) }), '(did you mean pause?)'],
       [() => expect(myLock).toHold('fencing', any({ run: 5 })), '(did you mean runs?)'],
       [() => expect(myLock).toHold('fencing', { runs: 0 }), 'runs: found 0, expected an integer'],
@@ -251,10 +252,10 @@ describe('toBeNoWorseThan', () => {
     expect(careless).not.toBeNoWorseThan(myLock, options)
     const message = said(() => expect(careless).toBeNoWorseThan(myLock, options))
     expect(unwrapped(message)).toMatch(
-      /^my-lock violates ownership \(ends-other\) in a fixed run, the old version in none\. Counterexample: /,
+      /^✗ my-lock violates ownership: .* in a systematic run, and with the old version in none /,
     )
     expect(message).toMatch(/ ✗ /)
-    expect(repeatOf(message)).toMatch(/^again: run\(parsePlan\(\{.*\}\), \{ algorithm \}\)$/)
+    expect(repeatOf(message)).toMatch(/^show: +run\(parsePlan\(\{.*\}\), \{ algorithm \}\)$/)
   })
 
   it('throws with and without `not` if the runs do not tell', () => {
@@ -302,16 +303,16 @@ describe('toHaveHeld', () => {
   it('fails with the events of the run', () => {
     const message = said(() => expect(gcPause('redlock')).toHaveHeld('exclusion/effect'))
     expect(message).toMatch(
-      /^redlock violated exclusion\/effect in this run: 4 operations of 2 holds/,
+      /^✗ redlock violates mutual exclusion: [^]*\n {2}redlock violated exclusion\/effect in this run: 4 operations of 2 holds/,
     )
-    expect(message).toContain('▶ client-1  resumes')
+    expect(message).toContain('▶ client-1 is paused')
     expect(
       message
         .split('\n')
         .slice(0, -1)
         .filter((line) => line.length > 80),
     ).toEqual([])
-    expect(repeatOf(message)).toMatch(/^again: npx locksim run redlock --plan '/)
+    expect(repeatOf(message)).toMatch(/^show: +npx locksim run redlock --plan '/)
   })
 
   it('fails with `not` if the guarantee held', () => {
@@ -372,7 +373,7 @@ describe('LOCKSIM_HTML', () => {
       said(() => expect(myLock).toHold('exclusion/effect', { under: ['pause'] })),
       said(() => expect(gcPause('redlock')).toHaveHeld('exclusion/effect')),
     ]
-    const pages = messages.map((message) => /^html: (.*)$/m.exec(message)?.[1] ?? '')
+    const pages = messages.map((message) => /^html: +(.*)$/m.exec(message)?.[1] ?? '')
     expect(pages.map((path) => basename(path).replace(/[0-9a-f]{8}/, '<hash>'))).toEqual([
       'my-lock.exclusion-effect.<hash>.html',
       'redlock.exclusion-effect.<hash>.html',
@@ -383,7 +384,7 @@ describe('LOCKSIM_HTML', () => {
   it('does not hide the failure if the page cannot be written', () => {
     vi.stubEnv('LOCKSIM_HTML', '/dev/null')
     const message = said(() => expect(gcPause('redlock')).toHaveHeld('exclusion/effect'))
-    expect(message).toMatch(/^redlock violated exclusion\/effect in this run/)
-    expect(message).toContain('html: cannot write')
+    expect(message).toMatch(/^✗ redlock violates mutual exclusion/)
+    expect(message).toMatch(/html: +cannot write/)
   })
 })

@@ -67,7 +67,9 @@ describe('a matrix of built-in locks', () => {
     expect(out).toContain('exclusion/effect in 0 of 3 runs, but with a recorded seed:\n')
     expect(oneLine(out)).toContain('plus the seeds that are known to fail')
     const repeat = /npx locksim (run .*)/.exec(out)?.[1] ?? ''
-    expect((await locksim(repeat)).out).toMatch(/✗ violated: .*exclusion\/effect/)
+    expect((await locksim(repeat)).out).toMatch(
+      /^✗ mutual exclusion +violated.*two clients worked at once/,
+    )
   })
 
   it('says the same in Markdown', async () => {

@@ -39,7 +39,9 @@ describe('locksim matrix', () => {
     expect(code).toBe(1)
     expect(out).toMatch(/^client-pause +✗ violated: .*exclusion\/effect[^]*^none +✓ held$/m)
     const repeat = /npx locksim (run redis-set-px --under client-pause --seed \d+)/.exec(out)?.[1]
-    expect((await locksim(repeat ?? '')).out).toContain('✗ violated: exclusion/effect')
+    expect((await locksim(repeat ?? '')).out).toMatch(
+      /^✗ mutual exclusion +violated.*two clients worked at once/m,
+    )
   })
 
   it('gives every cell to machines, a violated one with its plan', async () => {
@@ -230,7 +232,7 @@ describe('locksim run --sequence', () => {
   it('runs a published sequence with the lock that it is about, and its repair', async () => {
     const told = await locksim('run --sequence B1.2')
     expect(told.code).toBe(1)
-    expect(told.out).toMatch(/^✗ redis-set-px: /)
+    expect(told.out).toMatch(/^✗ redis-set-px violates mutual exclusion: /m)
     expect(told.out).toContain('again: npx locksim run redis-set-px --sequence B1.2')
     const { code, out } = await locksim('run --sequence a9.1/repaired')
     expect(code).not.toBe(2)

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { COLUMNS_MIN } from '../../bin/terminal/io.ts'
 import { locksim } from '../support/helpers/on-a-page.ts'
+import { unwrapped } from '../support/helpers/report-parts.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'locksim-cli-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -37,8 +38,8 @@ describe('locksim run', () => {
     const { code, out, err } = await locksim(line)
     expect(code).toBe(1)
     expect(err).toBe('')
-    expect(out).toMatch(/^✗ redlock: /)
-    expect(out).toContain('✗ violated: exclusion/effect')
+    expect(out).toMatch(/^✗ redlock violates mutual exclusion: /m)
+    expect(out).toMatch(/^✗ mutual exclusion +violated.*two clients worked at once/m)
     expect(out.trimEnd().split('\n').at(-1)).toBe(`again: npx locksim ${line}`)
     expect((await locksim(line)).out).toBe(out)
   })
@@ -122,7 +123,7 @@ describe('locksim run', () => {
 
   it('holds, with exit code 0, where nothing goes wrong', async () => {
     const { code, out } = await locksim('run redlock --scenario calm')
-    expect(out).toMatch(/^✓ redlock: held in this run /)
+    expect(out).toMatch(/^✓ redlock: held in this run /m)
     expect(code).toBe(0)
   })
 
@@ -143,7 +144,7 @@ describe('locksim run', () => {
     )
     const { code, out } = await locksim(['run', '--plan', path])
     expect(code).toBe(4)
-    expect(out).toContain('fault 0 (pause) never took effect')
+    expect(unwrapped(out)).toContain('fault 0 (pause) never took effect')
   })
 
   it('is inconclusive for a lock that does not take part in the scenario', async () => {
@@ -333,8 +334,10 @@ describe('locksim show', () => {
       const ran = await locksim(`${line}${full}`, page)
       const shown = await locksim(`show ${path}${full}`, page)
       expect(shown.code).toBe(0)
-      // Without running, no repair is found.
-      expect(shown.out.split(/^(?:more|again):/m)[0]).toBe(ran.out.split(/^fix:/m)[0])
+      // Without running, neither the repair nor the kind of the failure is found.
+      expect(shown.out.split(/^(?:more|again):/m)[0]).toBe(
+        ran.out.split(/^fix:/m)[0]?.replace(/ This is a known limitation.*/, ''),
+      )
     },
   )
 
@@ -343,7 +346,9 @@ describe('locksim show', () => {
     const ran = await locksim(`run shedlock --sequence B13.6 --full --trace ${path}`)
     const shown = await locksim(`show ${path} --full`)
     expect(shown.out).toMatch(/✗ once .*violated/)
-    expect(shown.out.split(/^(?:more|again):/m)[0]).toBe(ran.out.split(/^fix:/m)[0])
+    expect(shown.out.split(/^(?:more|again):/m)[0]).toBe(
+      ran.out.split(/^fix:/m)[0]?.replace(/ This is a known limitation.*/, ''),
+    )
   })
 
   it('says how to run a plan that was given in place of a trace', async () => {

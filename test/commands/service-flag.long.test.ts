@@ -26,7 +26,7 @@ describe('run --service', () => {
   it('is the advice for lost data, and the run holds with it', async () => {
     const lost = await locksim(CRASH)
     expect(lost.code).toBe(1)
-    expect(lost.out.replaceAll(/\s+/g, ' ')).toMatch(new RegExp(`${ALWAYS}, see \\S+ \\(tried\\)`))
+    expect(lost.out.replaceAll(/\s+/g, ' ')).toMatch(new RegExp(`${ALWAYS}, see \\S+ \\(tried in `))
     const kept = await locksim(`${CRASH} ${ALWAYS}`)
     expect(kept.code).toBe(0)
     expect(kept.out).toContain(`again: npx locksim ${CRASH} --seed 0 ${ALWAYS}\n`)
@@ -123,7 +123,7 @@ describe('campaigns with --service', () => {
     expect(found.length).toBeGreaterThan(2)
     for (const { plan } of found) expect(plan.statedOptions).toEqual({ persistence: 'always' })
     const { out } = await locksim(`fuzz redis-set-px --runs 50 --workers 1 ${ALWAYS}`)
-    expect(out).toContain('50 runs with persistence=always;')
+    expect(out).toContain('50 random runs with persistence=always;')
     expect(out).toContain(`--seed 0 ${ALWAYS}\n`)
   })
 
@@ -131,7 +131,7 @@ describe('campaigns with --service', () => {
     const diff = (more = '') =>
       diffOn(['redlock', 'redis-set-px'], `--faults crash,failover --runs 100${more}`, ['failover'])
     const { code, out } = await diff()
-    expect(out).toMatch(/is worse than redlock: it has the limits? [\w, -]*failover/)
+    expect(out).toMatch(/is worse than redlock: it has a limitation \(failover/)
     expect(code).toBe(1)
     const single = await diff(' --service replication=none')
     expect(single.out.replaceAll('crash,failover', '')).not.toContain('failover')

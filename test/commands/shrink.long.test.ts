@@ -74,16 +74,16 @@ describe('locksim shrink', () => {
     const { code, out, err } = await locksim(['shrink', broken])
     expect([code, err]).toEqual([1, ''])
     expect(out).toMatch(
-      /^redlock: exclusion\/effect\n\s+faults\s+clients\s+rounds\s+servers\s+events\n {2}before\s+2\s+3\s+2\s+5\s+[\d,]+\n {2}after\s+1\s+2\s+1\s+3\s+[\d,]+\n1-minimal: none of the \d+ plans that are one step smaller violates\nexclusion\/effect/,
+      /^redlock, shrunk for exclusion\/effect\n\s+faults\s+clients\s+rounds\s+servers\s+events\n {2}before\s+2\s+3\s+2\s+5\s+[\d,]+\n {2}after\s+1\s+2\s+1\s+3\s+[\d,]+\n1-minimal: none of the \d+ plans that are one step smaller violates\nexclusion\/effect/,
     )
     expect(out).toMatch(
       /\nfaults:\n {2}client-1 was paused for 1[01] s right after it sent its write\n {4}without this fault: exclusion\/effect held: /,
     )
     expect(out).toMatch(
-      /\ncause: client-1 was paused for 1[01] s, longer than its lease, right after it sent\nits write; then /,
+      /\n✗ redlock violates mutual exclusion: client-1 was paused for 1[01] s, longer than\s+its lease; then /,
     )
-    expect(out).toContain('✗ violated: exclusion/effect')
-    expect(out.trimEnd().split('\n').at(-1)).toBe(`again: npx locksim shrink ${broken}`)
+    expect(out).toMatch(/^✗ mutual exclusion +violated.*two clients worked at once/m)
+    expect(out.trimEnd().split('\n').at(-1)).toMatch(/^again: npx locksim run redlock --plan /)
     expect(
       Math.max(...out.split('\n').map((line) => (line.startsWith('again') ? 0 : line.length))),
     ).toBeLessThanOrEqual(80)
@@ -142,9 +142,7 @@ describe('locksim shrink', () => {
     const predicate = file('two-grants.mjs', 'export default ({ tally }) => tally.grants >= 2\n')
     const { code, out } = await locksim(['shrink', broken, '--predicate', predicate])
     expect(out).toMatch(/ {2}after {2}\s+0\s+1\s+2\s+3/)
-    expect(out.trimEnd().split('\n').at(-1)).toBe(
-      `again: npx locksim shrink ${broken} --predicate ${predicate}`,
-    )
+    expect(out).toMatch(/^again: npx locksim run redlock --plan .*"clients":1/m)
     // Nothing is violated any more, and one client alone tests nothing.
     expect(code).toBe(4)
   })

@@ -60,14 +60,14 @@ describe('a correct lock', () => {
     const first = await locksim('fuzz ./my.sim.mjs --runs 30 --effort 0')
     expect(first.code).toBe(1)
     expect(first.text).toMatch(
-      /^! my: no defect found .* lease 10 s.* if long-work .* → renew the lease late /,
+      / ! my: no defect found .* lease 10 s.* if long-work .* → renew the lease late /,
     )
     writeFileSync(
       join(folder, 'my.sim.mjs'),
       accepting(NO_RENEWAL, /accepts: \[(.*?)]/.exec(first.text)?.[1] ?? ''),
     )
     const second = await locksim('fuzz ./my.sim.mjs --runs 30 --effort 0')
-    expect(second.text).toMatch(/^✓ my: no defect found, and its limits are accepted/)
+    expect(second.text).toMatch(/ ✓ my: no defect found, and its known limitations are accepted/)
     expect(second.code).toBe(0)
   })
 
@@ -111,7 +111,7 @@ describe('a defect', () => {
   it('does not hide another of the same name from diff', async () => {
     expect(await diffOf(BLIND_RELEASE, BLIND_TWICE)).toMatchObject({
       code: 1,
-      text: expect.stringContaining('(hands-off, acquire, no fault)'),
+      text: expect.stringContaining('client-2’s acquire sends DEL lock'),
     })
   })
 })
@@ -135,11 +135,11 @@ describe('check', () => {
     })
   })
 
-  it('passes an unchanged lock whose defect only newer fixed runs show', async () => {
+  it('passes an unchanged lock whose defect only newer systematic runs show', async () => {
     const source = `${sourceOfLock('wrappers')}export const { withLock } = noFinally\n`
     const version = await checked(source)
     const { record, files } = version.record()
-    // In the first edition of the fixed runs, no work failed.
+    // In the first edition of the systematic runs, no work failed.
     const older = {
       ...record,
       examination: 1,
@@ -186,7 +186,7 @@ describe('diff', () => {
     const blind = NO_RENEWAL.replace('redis.eval(RELEASE, 1, name, owner)', 'redis.del(name)')
     const { code, text } = await diffOf(blind, NO_RENEWAL.replace('10_000', '8_000'))
     expect(text).toMatch(
-      /no longer has the defect ends-other.* the lease has changed from 10 s to 8 s/,
+      /no longer has a defect \(a request ends a lock that is not its own\).* the lease has changed from 10 s to 8 s/,
     )
     expect(code).toBe(0)
   })

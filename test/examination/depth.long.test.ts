@@ -19,9 +19,9 @@ describe('fuzz', () => {
   const line = 'fuzz redis-set-px --runs 10 --faults pause --workers 1'
 
   it('says what it has searched, and what it has left out', async () => {
-    const { out } = await commandIn({}).locksim(line)
+    const { out } = await commandIn({}).locksim(`${line} --accept late`)
     expect(out).toMatch(
-      /^searched: 2 kinds of request, up to \d moves in a run\nleft out: at least [\d,]+ less likely runs; for more, use --effort 5$/m,
+      /^searched: faults at 2 kinds of request, up to \d disturbances in a run\nleft out: at least [\d,]+ less likely runs; for more, use --effort 5$/m,
     )
   })
 
@@ -34,7 +34,7 @@ describe('fuzz', () => {
     )
   })
 
-  it('makes more fixed runs with each step of --effort', async () => {
+  it('makes more systematic runs with each step of --effort', async () => {
     const { locksim } = commandIn({})
     const runs = []
     for (const effort of [0, 1, 3]) {

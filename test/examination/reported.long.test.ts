@@ -1,4 +1,4 @@
-/** Faulty locks after public reports, against the fixed runs. `twins.search.test.ts` has whole campaigns. */
+/** Faulty locks after public reports, against the systematic runs. `twins.search.test.ts` has whole campaigns. */
 
 import { expect, it } from 'vitest'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
@@ -13,7 +13,7 @@ const NEEDED_EFFORT: Readonly<Record<string, number>> = { 'watchdog-after-cancel
 
 const LOCKS = faultyLocksIn('reported')
 
-it.each(LOCKS)('the fixed runs show what is wrong with %s', async (name, path) => {
+it.each(LOCKS)('the systematic runs show what is wrong with %s', async (name, path) => {
   const { defects, profile } = examine(new Runner(await lockNamed(path)), {
     endsAtDefect: true,
     effort: NEEDED_EFFORT[name],

@@ -144,7 +144,7 @@ function* askOnce(shared: Shared, member: ClientState): Process {
   yield* leave(member.node, true)
 }
 
-/** Seven clients start at once in a drawn plan. Only its fixed runs have one that starts after the lease. */
+/** Seven clients start at once in a drawn plan. Only its systematic runs have one that starts after the lease. */
 const startup: WorkloadDefinition = (algorithm) => {
   if (algorithm.name !== startupLock.name || !isLock(algorithm)) return undefined
   const base = workloadOfLock(algorithm)
@@ -255,7 +255,7 @@ describe('a new lock', () => {
   it('is fuzzed', async () => {
     const { code, out } = await locksim('fuzz hasty-lock --runs 50 --workers 1')
     expect(code).toBe(1)
-    expect(out).toMatch(/^✗ hasty-lock has (a|another) defect: .*removes the lock/m)
+    expect(out).toMatch(/^✗ hasty-lock violates ownership: .*removes the lock/m)
   })
 
   it('is described, with its own texts and its violations', async () => {
@@ -285,7 +285,9 @@ describe('a new checker', () => {
   it('can be used for shrinking, and is named in the cause', async () => {
     const line = 'fuzz redis-set-px --guarantee brevity --runs 100 --workers 1'
     const { out } = await locksim(line)
-    expect(unwrapped(out)).toMatch(/^✗ redis-set-px: .*client-1 held the lock for too long/)
+    expect(unwrapped(out)).toMatch(
+      / ✗ redis-set-px violates brevity: .*client-1 held the lock for too long/,
+    )
   })
 
   it('is listed by the error about an unknown guarantee', async () => {

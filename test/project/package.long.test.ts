@@ -176,7 +176,7 @@ describe('the package', () => {
       '--scenario',
       'gc-pause',
     )
-    expect(out).toContain('✗ violated: exclusion/effect')
+    expect(out).toMatch(/^✗ mutual exclusion +violated.*two clients worked at once/m)
     expect(status).toBe(1)
   })
 
@@ -185,8 +185,10 @@ describe('the package', () => {
     project.write('red.test.ts', MY_TEST.replace(').not.toHold(', ').toHold('))
     const { status, out, err } = project.vitest('red.test.ts')
     expect(status).toBe(1)
-    expect(`${out}${err}`).toMatch(/^Error: my-lock violates exclusion\/effect in \d+ of 500 runs/m)
+    expect(`${out}${err}`).toMatch(/^Error: ✗ my-lock violates mutual exclusion: /m)
     // This works only if `locksim` and `locksim/vitest` are one copy.
-    expect(`${out}${err}`).toMatch(/^again: npx locksim run \.\/my-lock\.ts --plan '\{.*\}'$/m)
+    expect(`${out}${err}`).toMatch(
+      /^show: +npx locksim (?:run \.\/my-lock\.ts --plan|replay \.locksim\/my-lock)/m,
+    )
   })
 })

@@ -1,12 +1,8 @@
 /** The messages of failed matchers: the result, its story, and how to repeat it. Text of 80 columns, without colours. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { isOperation } from '#algorithms'
-import { countOf, numeral } from '#checkers'
-import type { GuaranteeName, Verdict } from '#checkers'
-import { assumedOf, isAnswered } from '../../explain/answer/answer.ts'
-import type { AnsweredFinding, Finding } from '../../explain/answer/answer.ts'
-import { isDefect } from '../../engine/endings/endings.ts'
+import { countOf, membersOf, numeral } from '#checkers'
+import type { AskedGuarantee, GuaranteeName, Verdict } from '#checkers'
 import type { FoundDifference } from '../../commands/diff/diff-tasks.ts'
 import type { DiffResult } from '../../commands/diff/diff-versions.ts'
 import type {
@@ -20,23 +16,21 @@ import type { Plan } from '../../engine/plan/plan.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import { whyWorse } from '../../output/diff-report.ts'
 import { isInWorkflow, withoutCommands } from '../../output/ci/workflow-commands.ts'
-import {
-  answerText,
-  conditionLines,
-  fixLines,
-  INSTALLED_DOCS,
-} from '../../output/text/answer-text.ts'
-import { evidenceLines } from '../../output/text/evidence-text.ts'
-import { storyText } from '../../output/text/story-text.ts'
-import { plainStyle, printable } from '../../output/text/style.ts'
+import { INSTALLED_DOCS } from '../../output/text/answer-text.ts'
+import { commandAfter, plainStyle, printable } from '../../output/text/style.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
 import { highlightsOf } from '../../explain/story/highlights.ts'
 import { printableLines } from '../../engine/plan/printable.ts'
-import type { Counterexample } from '../../explain/shrink/counterexample.ts'
-import type { ShownRun } from './shown-run.ts'
-import { FORGETS_UNKNOWN } from '../../engine/endings/job-endings.ts'
 import { wrap } from '../../engine/plan/wrap.ts'
 import { wordsFor } from '../../engine/workloads/index.ts'
+import type { ShownFailure } from '../../output/text/counterexample-text.ts'
+import {
+  counterexampleLines,
+  highlightLines,
+  noteLines,
+} from '../../output/text/counterexample-text.ts'
+import { oftenText } from '../../output/text/fuzz-text.ts'
+import type { ShownRun } from './shown-run.ts'
 
 /** The test runner puts "Error: " before the first line. */
 const HEAD_COLUMNS = plainStyle.columns - 7
@@ -44,11 +38,6 @@ const HEAD_COLUMNS = plainStyle.columns - 7
 const heading = (text: string): string => wrap(text, HEAD_COLUMNS).join('\n')
 
 const paragraph = (text: string): string => wrap(text, plainStyle.columns).join('\n')
-
-const bullet = (text: string): string =>
-  wrap(text, plainStyle.columns - 2)
-    .map((line, index) => `${index === 0 ? '- ' : '  '}${line}`)
-    .join('\n')
 
 /** The test runner prints messages as they are. */
 const forLog = (text: string): string => (isInWorkflow() ? withoutCommands(text) : text)
@@ -62,22 +51,16 @@ const page = (...parts: readonly string[]): string =>
       .join('\n\n'),
   )
 
-/** The events that explain a verdict, further paragraphs, and how to see the run again. */
-const shownText = ({ story, html, repeat }: ShownRun, ...between: readonly string[]): string =>
-  page(
-    story === undefined ? '' : storyText(highlightsOf(story), plainStyle),
-    ...between,
-    html === undefined ? '' : `html: ${html}`,
-    `again: ${repeat}`,
+/** A counterexample in the layout of the commands, with how it was found. */
+const counterexampleText = (failure: ShownFailure, found: string): string => {
+  const layout = {
+    docs: INSTALLED_DOCS,
+    notes: noteLines(found, plainStyle),
+    headColumns: HEAD_COLUMNS,
+  }
+  return page(
+    counterexampleLines(failure, layout, plainStyle).join('\n').replaceAll(/\n\n+/g, '\n\n'),
   )
-
-const neededText = ({ necessary, minimal }: Counterexample): string => {
-  const [only] = necessary
-  if (only === undefined) return 'No fault is needed.'
-  const head =
-    necessary.length === 1 ? 'Fault:' : `Faults${minimal ? '' : ' (perhaps not all are needed)'}:`
-  const lines = necessary.map(({ fault, without }) => bullet(`${fault}; without it: ${without}`))
-  return [head, ...lines].join('\n')
 }
 
 /** The conditions of the runs. */
@@ -101,57 +84,26 @@ const coverageText = ({ coverage: { landed, runs, contended } }: FuzzResult): st
   ].join(' ')
 }
 
-/** Whether it is a defect or a limit, and its repair. */
-const repairText = (algorithm: AnyAlgorithm, found: AnsweredFinding): string => {
-  const { name } = found.ending
-  const ofLock = isDefect(name) ? 'A defect of this lock' : 'A limit of such locks'
-  const kind = isOperation(algorithm) ? `The failure \`${name}\`` : ofLock
-  const said = paragraph(printable(`${kind}: ${answerText(algorithm, found)}.`))
-  return [
-    said,
-    ...evidenceLines(found.evidence, plainStyle),
-    ...fixLines(found.repair, INSTALLED_DOCS, plainStyle),
-  ].join('\n')
-}
-
-/** The smallest run that violates a guarantee: its cause, its events, its faults, and how to repeat it. */
-const counterexampleText = (algorithm: AnyAlgorithm, found: Finding & ShownRun) => {
-  const { counterexample } = found
-  const repair = isAnswered(found) ? repairText(algorithm, found) : ''
-  return page(
-    conditionLines(assumedOf(algorithm), plainStyle).join('\n'),
-    found.ending?.forgetsUnknown === true ? paragraph(`Note: ${FORGETS_UNKNOWN}.`) : '',
-    paragraph(printable(counterexample.sentence)),
-    shownText(found, neededText(counterexample), repair),
-  )
-}
-
 /** A guarantee was violated that should hold. */
 export const brokenText = (
   request: FuzzRequest,
-  { algorithm, runs }: FuzzResult,
-  found: ViolatedGuarantee & ShownRun,
-): string => {
-  const often =
-    found.runs === 0
-      ? `a fixed run ${triedText(request)}`
-      : `${numeral(found.runs)} of ${countOf(runs, 'run')} ${triedText(request)}, first in run ${numeral(found.firstAtRun)}`
-  return page(
-    heading(
-      `${printable(algorithm.name)} violates ${found.guarantee} in ${often}. Counterexample:`,
-    ),
-    counterexampleText(algorithm, found),
+  result: FuzzResult,
+  found: ViolatedGuarantee,
+  failure: ShownFailure,
+): string =>
+  counterexampleText(
+    failure,
+    `${found.guarantee} was violated ${oftenText(result, found)}, ${triedText(request)}`,
   )
-}
 
 /** A guarantee held that should be violated. */
 export const unbrokenText = (
-  guarantee: GuaranteeName,
+  guarantee: AskedGuarantee,
   request: FuzzRequest,
   result: FuzzResult,
 ): string => {
   const { algorithm, runs, coverage } = result
-  const held = coverage.verdicts[guarantee]?.held ?? 0
+  const held = Math.min(...membersOf(guarantee).map((one) => coverage.verdicts[one]?.held ?? 0))
   return page(
     heading(
       `${printable(algorithm.name)} was expected to violate ${guarantee}, but held it in ${numeral(held)} of ${countOf(runs, 'run')} ${triedText(request)}.`,
@@ -209,23 +161,14 @@ export const errorText = (
   )
 
 /** The new version of a lock has a defect or a limit that the old one does not have, or violates a guarantee that it holds. */
-export const worseText = (
-  { versions: { after } }: DiffResult,
-  worse: FoundDifference & ShownRun,
-): string => {
-  const { guarantee, similar, byName, ending } = worse
+export const worseText = (worse: FoundDifference, failure: ShownFailure): string => {
+  const { similar } = worse
   const often = isScripted(worse.counterexample.plan)
-    ? 'a fixed run'
+    ? 'a systematic run'
     : similar.runs === 1
       ? 'a random run'
       : `${numeral(similar.violated)} of ${countOf(similar.runs, 'similar run')}`
-  const what = byName ? `violates ${guarantee} (${ending?.name})` : `violates ${guarantee}`
-  return page(
-    heading(
-      `${printable(after.name)} ${what} in ${often}, the old version in none. Counterexample:`,
-    ),
-    counterexampleText(after, worse),
-  )
+  return counterexampleText(failure, `it occurred in ${often}, and with the old version in none`)
 }
 
 /** The new version of a lock has lost its tokens, or has a worse profile. */
@@ -250,15 +193,29 @@ export const noWorseText = (
   )
 
 /** The result of one run is not as expected. */
-export const runText = (lock: string, verdict: Verdict<string>, shown: ShownRun): string => {
-  const { guarantee, verdict: word, evidence } = verdict
-  const name = printable(lock)
+export const runText = (
+  result: RunResult<string>,
+  { guarantee, verdict, evidence }: Verdict<string>,
+  { story, failure, html, command }: ShownRun,
+): string => {
+  const name = printable(result.algorithm.name)
   const found = {
     held: `${name} held ${guarantee} in this run`,
     violated: `${name} violated ${guarantee} in this run`,
     untested: `${guarantee} of ${name} is untested in this run`,
     inconclusive: `this run ended too early to say whether ${name} holds ${guarantee}`,
     'not offered': `${name} does not offer ${guarantee}`,
-  }[word]
-  return page(heading(`${found}: ${printable(evidence)}.`), shownText(shown))
+  }[verdict]
+  const said = `${found}: ${printable(evidence)}`
+  if (failure !== undefined) return counterexampleText({ ...failure, html, command }, said)
+  return page(
+    heading(`${said}.`),
+    story === undefined
+      ? ''
+      : highlightLines(story, highlightsOf({ ...story, clashes: [] }), plainStyle).join('\n'),
+    [
+      ...commandAfter('html:', html, plainStyle),
+      ...commandAfter('show:', command, plainStyle),
+    ].join('\n'),
+  )
 }

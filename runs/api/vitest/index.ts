@@ -2,7 +2,7 @@
 
 import { expect } from 'vitest'
 import type { AnyAlgorithm } from '#algorithms'
-import type { GuaranteeName } from '#checkers'
+import type { AskedGuarantee } from '#checkers'
 import { toBeNoWorseThan } from './to-be-no-worse-than.ts'
 import { toHaveHeld } from './to-have-held.ts'
 import { toHold } from './to-hold.ts'
@@ -15,15 +15,15 @@ export interface LockMatchers {
   /**
    * The lock holds this guarantee in every run. Throws, also with `not`, if no run tested it.
    *
-   * @example expect(myLock).toHold('exclusion/effect', { under: ['pause'] })
+   * @example expect(myLock).toHold('mutual-exclusion', { under: ['pause'] })
    */
-  toHold(guarantee: GuaranteeName, options?: HoldOptions): void
+  toHold(guarantee: AskedGuarantee, options?: HoldOptions): void
   /**
    * The guarantee held in this run. Throws, also with `not`, if the run did not test it.
    *
-   * @example expect(run(plan, { algorithm: myLock })).toHaveHeld('exclusion/effect')
+   * @example expect(run(plan, { algorithm: myLock })).toHaveHeld('mutual-exclusion')
    */
-  toHaveHeld(guarantee: GuaranteeName | (string & {})): void
+  toHaveHeld(guarantee: AskedGuarantee | (string & {})): void
   /**
    * The lock violates no guarantee that its old version holds under the same faults. Throws, also with `not`, if the runs do not tell.
    *

@@ -6,27 +6,26 @@ import type { TraceEvent } from '#sim'
 import type { Explanation, Finding } from '../../explain/answer/answer.ts'
 import { fileNamesOf } from '../../files/counterexample-file.ts'
 import { writeHtmlReport } from '../html-report.ts'
-import { repeatPlan } from '../../user-code/load/defined-at.ts'
+import { commandNameOf, repeatPlan } from '../../user-code/load/defined-at.ts'
 import { parsePlan } from '../../engine/plan/plan.ts'
-import { run } from '../../engine/runner/runner.ts'
+import { portableCommand } from '../../engine/plan/repeat.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
+import { Runner } from '../../engine/runner/runner.ts'
+import { withAnswer } from '../../explain/answer/run-answer.ts'
+import { runForFailure } from '../../explain/story/failure-runs.ts'
+import { failureIn } from '../../explain/story/failure.ts'
 import { runForEvents } from '../../explain/story/rerun.ts'
 import { storyOf } from '../../explain/story/story.ts'
-import type { Story } from '../../explain/story/story.ts'
+import { isInCi } from '../../output/ci/in-ci.ts'
+import type { ShownFailure } from '../../output/text/counterexample-text.ts'
+import { saveForReplay } from '../../user-code/load/replay-command.ts'
+import { STATEFUL_CAUSE } from '../../user-code/threads/rerun-check.ts'
 
 /** The folder for pages, so that CI can keep them. */
 const FOLDER = 'LOCKSIM_HTML'
 
 /** So many digits of the hash distinguish the runs of one lock. */
 const HASH_DIGITS = 8
-
-export interface ShownRun {
-  /** Undefined if the plan does not repeat the run. */
-  readonly story: Story | undefined
-  /** The path of its page, or why it was not written; undefined if none is wanted. */
-  readonly html: string | undefined
-  readonly repeat: string
-}
 
 const tryPage = (
   result: RunResult<string>,
@@ -46,18 +45,35 @@ const tryPage = (
   }
 }
 
-export const rerunToShow = (result: RunResult<string>, finding: Explanation): ShownRun => {
+/** One run: its failure if it has violated this guarantee, and its story. Both are undefined if its plan does not repeat it. */
+export const rerunToShow = (result: RunResult<string>, guarantee: string) => {
   const events = runForEvents(result)
-  const verdicts = result.verdicts.filter(({ guarantee }) => guarantee === finding.guarantee)
-  const story = events && storyOf({ ...result, events, verdicts })
-  return { story, html: events && tryPage(result, events, finding), repeat: repeatPlan(result) }
+  const story = events && storyOf({ ...result, events })
+  const first = events && failureIn(withAnswer({ ...result, events, asked: guarantee }), story)
+  return {
+    story,
+    failure: first?.guarantee === guarantee ? first : undefined,
+    html: events && tryPage(result, events, { guarantee }),
+    command: repeatPlan(result),
+  }
 }
 
-/** Adds that to a finding of a campaign. */
-export const runCounterexample = <One extends Finding>(
-  algorithm: AnyAlgorithm,
-  one: One,
-): One & ShownRun => ({
-  ...one,
-  ...rerunToShow(run(parsePlan(one.counterexample.plan), { algorithm }), one),
-})
+export type ShownRun = ReturnType<typeof rerunToShow>
+
+/** A finding of a campaign as a counterexample. */
+export const runCounterexample = (algorithm: AnyAlgorithm, one: Finding): ShownFailure => {
+  const { counterexample, guarantee } = one
+  const plan = parsePlan(counterexample.plan)
+  const failure = runForFailure(algorithm, plan, one)
+  if (failure === undefined)
+    throw new Error(
+      `${algorithm.name} violated ${guarantee}, but not every time the same plan was run\n${STATEFUL_CAUSE}`,
+    )
+  const { result, events } = new Runner(algorithm).run(plan, 'trace')
+  const reference = commandNameOf(algorithm)
+  const command =
+    reference === undefined
+      ? repeatPlan(result)
+      : (isInCi() ? portableCommand : saveForReplay)(counterexample, reference)
+  return { ...failure, command, html: tryPage(result, events, one) }
+}

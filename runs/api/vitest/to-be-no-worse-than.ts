@@ -28,7 +28,7 @@ export const toBeNoWorseThan = (
   const result = worseHere(versions, request)
   const [worse] = result.found
   if (worse !== undefined) {
-    const message = () => worseText(result, runCounterexample(versions.after, worse))
+    const message = () => worseText(worse, runCounterexample(result.versions.after, worse))
     return { pass: false, message }
   }
   if (isWorseWithoutRun(result)) return { pass: false, message: () => worseWithoutRunText(result) }

@@ -2,7 +2,7 @@
 
 import { isLock, isOperation, isProtocol, isRealCode } from '#algorithms'
 import type { AnyAlgorithm, Due, Fencing } from '#algorithms'
-import type { GuaranteeName } from '#checkers'
+import { membersOf } from '#checkers'
 import { assumedOf } from '../../explain/answer/answer.ts'
 import { fuzzHere } from '../../commands/fuzz/fuzz-campaign.ts'
 import type { FuzzRequest, FuzzResult } from '../../commands/fuzz/fuzz-request.ts'
@@ -21,11 +21,11 @@ import { parametersOf } from '../../engine/plan/resolve.ts'
 import { checkStated } from '../../engine/plan/service-options.ts'
 import type { StatedOptions } from '../../engine/plan/service-options.ts'
 import { run } from '../../engine/runner/runner.ts'
-import { guaranteesOf } from '../../engine/workloads/index.ts'
 import { brokenText, errorText, unbrokenText, untestedText } from './failure-texts.ts'
 import { runCounterexample } from './shown-run.ts'
 import { isAccepted, whyFewJudged } from '../../commands/fuzz/fuzz-outcome.ts'
 import { warn } from '../../engine/plan/warn.ts'
+import { askableOf } from '../../engine/workloads/index.ts'
 
 /** The runs of the lock, and their faults. All options have defaults. */
 export interface HoldOptions {
@@ -36,7 +36,7 @@ export interface HoldOptions {
   readonly under?: readonly (FaultKindName | Synonym)[]
   /** Number of runs; 500 by default. */
   readonly runs?: number
-  /** How many times the usual budget the deeper fixed runs get; 1 by default. */
+  /** How many times the usual budget the deeper systematic runs get; 1 by default. */
   readonly effort?: number
   /** The random seed; 0 by default. The same seed gives the same runs. */
   readonly seed?: number
@@ -158,8 +158,7 @@ export const toHold = (
   options: HoldOptions = {},
 ): MatcherResult => {
   const algorithm = lockIn('toHold', received)
-  const guarantees = guaranteesOf(algorithm)
-  const asked: GuaranteeName = oneOfWords('toHold', guarantee, guarantees)
+  const asked = oneOfWords('toHold', guarantee, askableOf(algorithm))
   const request = { ...requestOf('toHold', algorithm, options), guarantee: asked }
   const failsByLimits = isOperation(algorithm)
   // If limits count, the first failure that is not accepted is the answer.
@@ -175,7 +174,8 @@ export const toHold = (
     throw new Error(unrepeatable.split('\n').map(printable).join('\n'))
   const violated = found.find((one) => !failsByLimits || !isAccepted(result, one))
   if (violated !== undefined) {
-    const message = () => brokenText(request, result, runCounterexample(algorithm, violated))
+    const message = () =>
+      brokenText(request, result, violated, runCounterexample(algorithm, violated))
     return { pass: false, message }
   }
   const { examination, runs } = result
@@ -183,9 +183,12 @@ export const toHold = (
   const whyIncomplete =
     examination.whyIncomplete ?? whyFewJudged(examination, coverage.verdicts.invariant, runs)[0]
   if (whyIncomplete !== undefined) throw new Error(printable(`${algorithm.name}: ${whyIncomplete}`))
-  if ((coverage.verdicts[asked]?.held ?? 0) === 0 || !tookEffect(result, request)) {
+  const untested = membersOf(asked).find(
+    (one) => (coverage.verdicts[one]?.held ?? 0) === 0 || !tookEffect(result, request),
+  )
+  if (untested !== undefined) {
     const first = run(planOfRun(algorithm, sourceOf(request), 0), { algorithm })
-    throw new Error(untestedText(asked, request, result, first))
+    throw new Error(untestedText(untested, request, result, first))
   }
   warnAbout(algorithm, [asked === 'invariant' ? sweep?.weakness : undefined, ...caveats])
   return { pass: true, message: () => unbrokenText(asked, request, result) }

@@ -352,7 +352,7 @@ describe('--update', () => {
           rmSync(folder, { recursive: true })
         },
       ),
-      // In the example, only a fixed run violates deadlock-freedom.
+      // In the example, only a systematic run violates deadlock-freedom.
       { numRuns: randomRuns({ ci: 2, search: 7 }), examples: [[refusing, 0, 1]] },
     )
   })

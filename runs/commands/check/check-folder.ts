@@ -34,7 +34,7 @@ export interface CheckRequest extends IsolateOption {
   /** The first seed and the number of the fresh runs; as recorded if left out. */
   readonly seed?: number
   readonly runs?: number
-  /** How many times the usual budget the deeper fixed runs get; as recorded if left out, or 1. */
+  /** How many times the usual budget the deeper systematic runs get; as recorded if left out, or 1. */
   readonly effort?: number
   readonly workers: number
   /** What the servers of the locks are like, e.g. `{ persistence: 'always' }`. It is added to what is recorded. */

@@ -74,7 +74,7 @@ const ownFailure = (
 
 /** The run in which a thread ended. Counterexamples are counted first. */
 const placeOf = (at: number, files: LockTask['files'], { seed, runs }: Budget): string => {
-  if (at === files.length + runs) return 'in a fixed run'
+  if (at === files.length + runs) return 'in a systematic run'
   const file = files[at]
   return file === undefined
     ? `in fresh run ${at - files.length + 1} of seed ${seed}`
@@ -187,7 +187,7 @@ export const judgeRuns = (runner: Runner, task: LockTask, made: CheckRuns) => {
     : [judgeLock(runner, task, runs), 'lock']
   const { doubts = [], compare, makeUpdate, ...shown } = judged
   const { whyIncomplete } = examined
-  // The old fixed runs did not get to the place at which the code fails.
+  // The old systematic runs did not get to the place at which the code fails.
   const isExcused = hasNewFixedRuns(task) && !update
   const failed =
     ownFailure(runs.sum, budget) ??
@@ -227,7 +227,7 @@ export const recheckFiles = (algorithm: AnyAlgorithm, { files, budget }: LockTas
     }),
   )
 
-/** The random and the fixed runs. The search goes at least as far as that of the record. */
+/** The random and the systematic runs. The search goes at least as far as that of the record. */
 export const makeFreshRuns = (
   runner: Runner,
   {
@@ -273,6 +273,8 @@ const checkLock = (runner: Runner, task: LockTask): LockCheck => {
     files,
     edits,
     recorded: record?.guarantees,
+    ...given({ recordedCode: record?.code ?? files[0]?.counterexample.code }),
+    systematicRuns: made.examined.runs,
     recordPath,
     ...judgeRuns(runner, task, made),
   }

@@ -7,7 +7,7 @@ import { given, isSame } from '../../engine/plan/defaults.ts'
 import type { StatedOptions } from '../../engine/plan/service-options.ts'
 import type { Evidence } from '../../engine/requests/evidence.ts'
 import type { Counterexample } from '../../explain/shrink/counterexample.ts'
-import type { EndingName, Repair } from '../../engine/endings/endings.ts'
+import type { Ending, EndingName, Repair } from '../../engine/endings/endings.ts'
 import type { Finding } from '../../explain/answer/answer.ts'
 import type { Unrepeatable } from '../fuzz/smallest.ts'
 import type { Recheck } from './recheck.ts'
@@ -58,6 +58,10 @@ export interface CheckDifference {
   readonly counterexample: Counterexample | undefined
   /** The name of its defect or limit, if it has one. */
   readonly ending?: EndingName
+  /** How its hold ended. */
+  readonly howItEnded?: Ending
+  /** What the message adds to the headline of its counterexample. Left out if that is all of it. */
+  readonly news?: string
   /** What to change, if it is a defect or a limit. */
   readonly repair?: Repair
   /** The requests that show a defect. */
@@ -126,7 +130,7 @@ export const difference = (
   file,
   message,
   counterexample,
-  ...given({ repair, evidence, ending: ending?.name }),
+  ...given({ repair, evidence, ending: ending?.name, howItEnded: ending }),
 })
 
 const wasRecorded = ({ recorded }: Case, { record }: CheckBasis): string => {
@@ -163,7 +167,7 @@ const ofVerdict = (one: Case, context: CheckBasis): readonly CheckDifference[] =
     if (record === undefined && !decides) return []
     const made = smallest()
     if ('unrepeatable' in made) return [difference('fails', guarantee, made.unrepeatable)]
-    const where = violated === 0 ? 'a fixed run' : `${violated} of ${budget.runs} fresh runs`
+    const where = violated === 0 ? 'a systematic run' : `${violated} of ${budget.runs} fresh runs`
     const message = `${was}, but violated in ${where}`
     return [difference('broken', guarantee, message, made)]
   }

@@ -3,7 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { newlyAccepted } from '../../engine/run/accepted-limits.ts'
 import { explainedBy } from '../../engine/endings/hold-readers.ts'
-import { isCovered } from '../../explain/diagnosis/defect-keys.ts'
+import { demandOfKey, isCovered } from '../../explain/diagnosis/defect-keys.ts'
 import { defectsBeyond, EXAMINATION_EDITION, keysOf } from '../../explain/examine/examined.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
 import { placeChanges, profileChanges } from '../../plans/systematic/profile.ts'
@@ -35,7 +35,7 @@ const NEEDS_UPDATE =
 const explainFixedRun = (runner: Runner, failure: FailingRun) =>
   explainViolation(runner, failure, { source: { seed: 0 } }, () => undefined)
 
-/** A guarantee that only a fixed run violates has not held. An older record cannot know that. */
+/** A guarantee that only a systematic run violates has not held. An older record cannot know that. */
 export const withFixedViolation = (
   runner: Runner,
   task: LockTask,
@@ -57,7 +57,7 @@ export const withFixedViolation = (
   }
 }
 
-/** What the fixed runs show and the record does not. */
+/** What the systematic runs show and the record does not. */
 export const compareExamination = (
   runner: Runner,
   task: LockTask,
@@ -79,7 +79,7 @@ export const compareExamination = (
   const defects = added.map((one) => differenceOfNew(algorithm, one, explainFixedRun(runner, one)))
   if (lacksDigests(task))
     return { differences: [], notes: [NEEDS_UPDATE, ...defects.map(findsMoreNote)] }
-  // Other fixed runs measure another profile.
+  // Other systematic runs measure another profile.
   if (hasNewFixedRuns(task)) return { differences: defects, notes: [] }
   const changes = [
     ...placeChanges(record?.place, examined.place),
@@ -96,7 +96,9 @@ export const compareExamination = (
     notes: [
       ...changes.flatMap(({ weight, text }) => (weight === 'note' ? text : [])),
       ...(record === undefined ? [] : newlyAccepted(record.accepts, algorithm.accepts)),
-      ...(gone.length === 0 ? [] : [`no longer broken: ${gone.join('; ')}`]),
+      ...(gone.length === 0
+        ? []
+        : [`no longer broken: ${[...new Set(gone.map(demandOfKey))].join('; ')}`]),
     ],
   }
 }

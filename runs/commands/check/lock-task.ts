@@ -5,6 +5,7 @@ import type { Plan } from '../../engine/plan/plan.ts'
 import type { Finding } from '../../explain/answer/answer.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import type { Examined, SearchSummary } from '../../explain/examine/examined.ts'
+import type { LockCode } from '../../files/lock-code.ts'
 import type { LockRecord } from '../../files/record-file.ts'
 import type { Budget, CheckDifference, Rechecked } from './differences.ts'
 import type { RecordedLock } from './folder.ts'
@@ -44,6 +45,8 @@ export interface LockCheck extends Pick<LockTask, 'algorithm' | 'budget' | 'edit
   readonly verdicts: Readonly<Record<string, VerdictName>>
   /** The recorded verdicts; undefined if there are none. */
   readonly recorded: LockRecord['guarantees'] | undefined
+  /** The code with which they were recorded. */
+  readonly recordedCode?: LockCode | undefined
   readonly differences: readonly CheckDifference[]
   /** Changes that do not fail the check, a sentence each: new tokens, a new limit, a defect that is gone or was hidden. */
   readonly notes: readonly string[]
@@ -51,7 +54,9 @@ export interface LockCheck extends Pick<LockTask, 'algorithm' | 'budget' | 'edit
   readonly caveats?: readonly string[]
   /** The guesses on which its verdicts rest. */
   readonly conditions?: readonly string[] | undefined
-  /** What its fixed runs have tried. */
+  /** The number of its systematic runs. */
+  readonly systematicRuns?: number
+  /** What its systematic runs have tried. */
   readonly search?: SearchSummary
   /** Only for an operation: its sweep, and all its failures. */
   readonly operation?: SearchedOperation

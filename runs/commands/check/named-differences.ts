@@ -7,6 +7,7 @@ import {
 } from '../../explain/answer/compare-answers.ts'
 import type { OwnFinding } from '../../explain/answer/compare-answers.ts'
 import type { AnyAlgorithm } from '#algorithms'
+import { endingWords } from '../../engine/endings/ending-words.ts'
 import { isDefect, isRegression } from '../../engine/endings/endings.ts'
 import type { EndingName } from '../../engine/endings/endings.ts'
 import { explainedBy, HARMFUL } from '../../engine/endings/hold-readers.ts'
@@ -23,11 +24,11 @@ export interface EndingCase {
   readonly name: EndingName
   /** Whether a recorded counterexample shows it. */
   readonly hasFile: boolean
-  /** Whether a fixed run shows it. The record then has its rule instead of a counterexample. */
+  /** Whether a systematic run shows it. The record then has its rule instead of a counterexample. */
   readonly isExamined: boolean
   /** The guarantees that it violates. */
   readonly guarantees: readonly string[]
-  /** Its smallest counterexample in the fresh or the fixed runs; undefined if only a recorded one shows it. */
+  /** Its smallest counterexample in the fresh or the systematic runs; undefined if only a recorded one shows it. */
   readonly smallest: (() => Finding | Unrepeatable) | undefined
 }
 
@@ -101,15 +102,15 @@ export const compareWithRecord = (
     tokens,
     added: endings.filter(({ name, isExamined }) => worseNames.includes(name) && !isExamined),
     notes: [
-      ...gone.map((name) => `the defect ${name} is no longer found`),
-      ...hidden.map((name) => `the defect ${name} was hidden before`),
+      ...gone.map((name) => `a defect is no longer found: ${endingWords(name)}`),
+      ...hidden.map((name) => `a defect was hidden before: ${endingWords(name)}`),
     ],
     harmless: cases.map(({ guarantee, ...verdict }) => {
       if (guarantee === 'fencing' && tokens === 'new')
         return `new: it gives fencing tokens${verdict.now === 'violated' ? '; in some runs they did not increase' : ''}`
       const names = changes.filter((one) => one.guarantee === guarantee).map(comparedName)
       if (names.length === 0 || worse.some((one) => one.guarantee === guarantee)) return undefined
-      return `${guarantee} is recorded as ${verdict.recorded}, and is now violated by ${names.join(', ')}`
+      return `${guarantee} is recorded as ${verdict.recorded}, and is now violated when ${names.map((name = guarantee) => endingWords(name)).join(', or ')}`
     }),
   }
 }
@@ -124,7 +125,8 @@ export const differenceOfNew = (
   const { guarantee, ending } = made
   const what = `${ending && endingText(algorithm, ending)}${key === undefined ? '' : ` (${key})`}`
   const message = `${guarantee} is violated by a new ${isDefect(name) ? 'defect' : 'limit'}, ${name}: ${what}`
-  return difference('broken', guarantee, message, made)
+  const news = `the record does not have this ${isDefect(name) ? 'defect' : 'limitation'}`
+  return { ...difference('broken', guarantee, message, made), news }
 }
 
 /** The same for a random run or a limit; none if shrinking gives it another name. */

@@ -1,14 +1,20 @@
 /** What `check --update` records of a lock. */
 
+import type { Fencing } from '#algorithms'
 import { VERSION } from '../../files/version.ts'
 import type { VerdictName } from '#checkers'
 import { isDefect } from '../../engine/endings/endings.ts'
+import type { EndingName } from '../../engine/endings/endings.ts'
+import { fencingOf } from '../../engine/plan/fencing.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
 import type { Unrepeatable } from '../fuzz/smallest.ts'
 import type { LockRecord } from '../../files/record-file.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
+import { parametersOf } from '../../engine/plan/resolve.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
 import type { Finding } from '../../explain/answer/answer.ts'
+import type { LockFacts } from '../../explain/answer/lock-facts.ts'
+import { lockFactsOf } from '../../explain/answer/lock-facts.ts'
 import type { Counterexample } from '../../explain/shrink/counterexample.ts'
 import { counterexampleOf } from '../../explain/shrink/explain.ts'
 import { breaks, shrink } from '../../explain/shrink/shrink-plan.ts'
@@ -27,6 +33,12 @@ export interface LockUpdate {
   }[]
   readonly removed: readonly { readonly path: string; readonly why: string }[]
   readonly added: readonly Counterexample[]
+  /** For the report on a lock: the defects and limits with which a check will pass from now on, and what its verdicts are about. */
+  readonly shown?: {
+    readonly known: readonly EndingName[]
+    readonly lock: LockFacts
+    readonly fencing: Fencing
+  }
 }
 
 export const isBroken = ({ recheck: { outcome } }: Rechecked): boolean => outcome === 'still broken'
@@ -92,7 +104,7 @@ export const updateOf = (
   { cases, endings, examined }: LockResults,
 ): LockUpdate => {
   const added = addedOf(cases, endings)
-  // A fixed run may violate a guarantee that none of the fresh runs did.
+  // A systematic run may violate a guarantee that none of the fresh runs did.
   const verdictOf = ({ guarantee, now }: Case): VerdictName =>
     added.some((one) => one.guarantee === guarantee) ? 'violated' : now
   return {
@@ -104,5 +116,14 @@ export const updateOf = (
     },
     ...updatedFiles(files, (guarantee, plan) => shrunk(runner, guarantee, plan)),
     added,
+    shown: {
+      known: endings.map(({ name }) => name),
+      lock: lockFactsOf(runner.algorithm),
+      fencing: fencingOf(
+        runner.algorithm,
+        parametersOf(runner.algorithm, budget.parameters),
+        undefined,
+      ),
+    },
   }
 }

@@ -9,18 +9,18 @@ import type { CheckDifference } from './differences.ts'
 import type { LockTask } from './lock-task.ts'
 import { hasOlderExamination } from './since-record.ts'
 
-/** Whether the fixed runs can find more than those of the record, and the lock is not known to have changed. */
+/** Whether the systematic runs can find more than those of the record, and the lock is not known to have changed. */
 export const hasNewFixedRuns = ({ record, sinceRecord }: LockTask): boolean =>
   record !== undefined && hasOlderExamination(record) && (sinceRecord?.edits?.length ?? 0) === 0
 
-/** Whether such a record cannot tell if its lock has changed. Only what the fixed runs find is then a note. */
+/** Whether such a record cannot tell if its lock has changed. Only what the systematic runs find is then a note. */
 export const lacksDigests = (task: LockTask): boolean =>
   hasNewFixedRuns(task) && task.sinceRecord !== undefined && task.sinceRecord.edits === undefined
 
 export const findsMoreNote = ({ message }: Pick<CheckDifference, 'message'>): string =>
   `locksim finds more now: ${message}`
 
-/** Whether a record has this failure of a fixed run. */
+/** Whether a record has this failure of a systematic run. */
 export const isRecorded = (record: LockRecord, { guarantee, ending, key }: FailingRun): boolean => {
   const { failures, brokenRules = [], guarantees, endings } = record
   if (failures !== undefined)

@@ -1,7 +1,9 @@
 /** Selects the run that explains a difference. */
 
+import { given } from '../../engine/plan/defaults.ts'
 import { parsePlan } from '../../engine/plan/plan.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
+import type { Explanation } from '../../explain/answer/answer.ts'
 import type { CheckDifference } from './differences.ts'
 import type { LockCheck } from './lock-task.ts'
 
@@ -15,3 +17,12 @@ export const planToShow = (
   const shown = counterexample ?? repeated?.counterexample
   return shown && parsePlan(shown.plan)
 }
+
+/** What a check has found out about the violation in a difference. */
+export const explanationOf = (
+  { howItEnded: ending, repair, evidence }: CheckDifference,
+  guarantee: string,
+): Explanation => ({
+  guarantee,
+  ...given({ ending, repair, evidence }),
+})

@@ -51,7 +51,7 @@ const editsSince = (recorded: LockCode, now: LockCode, reference: string): reado
   return isSame ? [] : changesSince(recorded, now)
 }
 
-/** Whether the fixed runs can find more than when the record was written. */
+/** Whether the systematic runs can find more than when the record was written. */
 export const hasOlderExamination = ({ brokenRules, examination = 1 }: LockRecord): boolean =>
   brokenRules === undefined || examination < EXAMINATION_EDITION
 
@@ -105,7 +105,11 @@ export const withOrigin = (
   found: CheckDifference,
   since: SinceRecord,
   noun = 'lock',
-): CheckDifference => ({
-  ...found,
-  message: `${originText(since, noun)}: ${found.message} (${since.version === VERSION ? 'recorded with fewer fixed runs' : `recorded by locksim ${since.version}, this is ${VERSION}`})`,
-})
+): CheckDifference => {
+  const writer =
+    since.version === VERSION
+      ? 'recorded with fewer systematic runs'
+      : `recorded by locksim ${since.version}, this is ${VERSION}`
+  const told = (text: string): string => `${originText(since, noun)}: ${text} (${writer})`
+  return { ...found, message: told(found.message), ...(found.news && { news: told(found.news) }) }
+}

@@ -115,7 +115,7 @@ const recordChanges = (was: LockRecord | undefined, now: LockRecord): readonly s
     ...(isDeepStrictEqual(was.profile, now.profile) ? [] : ['the measured profile']),
     ...(was.examination === now.examination || was.locksim !== locksim
       ? []
-      : ['the results of further fixed runs']),
+      : ['the results of further systematic runs']),
     ...newlyAccepted(was.accepts, now.accepts),
     ...(was.runs === runs && was.seed === seed
       ? []

@@ -2,7 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { isOperation } from '#algorithms'
-import { isLiveness } from '#checkers'
+import { isLiveness, membersOf } from '#checkers'
 import { explainedBy } from '../../engine/endings/hold-readers.ts'
 import type { Examined, ExamineOptions } from '../../explain/examine/examined.ts'
 import { placeChanges, profileChanges } from '../../plans/systematic/profile.ts'
@@ -61,10 +61,11 @@ export const comparedProfiles = (
       weight: 'note',
     })),
   ].map((change) => {
-    const isAsked = asked === undefined || explainedBy(asked) === change.guarantee
+    const isWanted =
+      asked === undefined || membersOf(asked).map(explainedBy).includes(change.guarantee)
     const isAllowed =
       change.guarantee === 'progress' ||
       !isLiveness(change.guarantee) ||
       faults?.includes('crash') !== false
-    return isAsked && isAllowed ? change : { ...change, weight: 'note' }
+    return isWanted && isAllowed ? change : { ...change, weight: 'note' }
   })

@@ -1,7 +1,8 @@
 /** Runs two versions of a lock with the same plans, and collects those with which only one of them violates a guarantee. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import type { GuaranteeName } from '#checkers'
+import type { AskedGuarantee, GuaranteeName } from '#checkers'
+import { isAsked } from '#checkers'
 import { faults as faultKinds, seedOfRun, SimulationError } from '#sim'
 import { isRegression } from '../../engine/endings/endings.ts'
 import type { EndingName } from '../../engine/endings/endings.ts'
@@ -68,10 +69,10 @@ export const hasOwnPlans = ({ after }: Versions): boolean =>
  */
 export const guaranteesComparedWhole = (
   versions: Versions,
-  asked?: GuaranteeName,
+  asked?: AskedGuarantee,
 ): readonly GuaranteeName[] =>
   comparedGuarantees(versions, asked).filter(
-    (name) => name === asked || !HARMFUL.includes(name) || isClaimed(versions.after, name),
+    (name) => isAsked(name, asked) || !HARMFUL.includes(name) || isClaimed(versions.after, name),
   )
 
 /**

@@ -2,7 +2,8 @@
 
 import { givesOf, isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
-import type { GuaranteeName } from '#checkers'
+import type { AskedGuarantee, GuaranteeName } from '#checkers'
+import { membersOf } from '#checkers'
 import { compareAnswers, hasLostTokens, isAlike } from '../../explain/answer/compare-answers.ts'
 import { fencingOf } from '../../engine/plan/fencing.ts'
 import { parametersOf } from '../../engine/plan/resolve.ts'
@@ -27,13 +28,13 @@ const isCompared = (algorithm: AnyAlgorithm, guarantee: GuaranteeName): boolean 
 /** The guarantees to compare: those that decide for one of the versions, and fencing if it gives tokens. */
 export const comparedGuarantees = (
   { before, after }: Versions,
-  asked?: GuaranteeName,
+  asked?: AskedGuarantee,
 ): readonly GuaranteeName[] =>
   asked === undefined
     ? guaranteesOf(after).filter(
         (guarantee) => isCompared(before, guarantee) || isCompared(after, guarantee),
       )
-    : [asked]
+    : membersOf(asked)
 
 /** The differences in which this version is the one that fails. */
 export const failuresOf = ({ found }: DiffResult, side: Side): readonly FoundDifference[] =>
@@ -75,12 +76,12 @@ export const sortedDifferences = (
 /** Compared guarantees that both versions violate. */
 export const violatedByBoth = ({
   versions,
-  guarantee,
+  asked,
   sums,
   found,
   operations,
 }: DiffResult): readonly GuaranteeName[] =>
-  comparedGuarantees(versions, guarantee).filter(
+  comparedGuarantees(versions, asked).filter(
     (name) =>
       found.every((difference) => difference.byName || difference.guarantee !== name) &&
       (['before', 'after'] as const).every(
@@ -91,11 +92,11 @@ export const violatedByBoth = ({
   )
 
 /** Compared guarantees that the runs of the new version do not tell about, each with its verdict. */
-const doubtsIn = ({ versions, sums, guarantee }: DiffResult): readonly string[] =>
-  comparedGuarantees(versions, guarantee).flatMap((name) => {
+const doubtsIn = ({ versions, sums, asked }: DiffResult): readonly string[] =>
+  comparedGuarantees(versions, asked).flatMap((name) => {
     const counts = sums.after.guarantees[name]?.counts
     const verdict = verdictOfRuns(counts ?? {})
-    if (!isDoubtful(versions.after, { guarantee: name, verdict }, guarantee)) return []
+    if (!isDoubtful(versions.after, { guarantee: name, verdict }, asked)) return []
     // The first four plans are prepared, and do not check every guarantee.
     return [counts === undefined ? `${name} needs more runs` : `${name} is ${verdict}`]
   })

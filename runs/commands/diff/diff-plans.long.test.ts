@@ -27,14 +27,14 @@ describe('each version has its own servers', () => {
   it('so a Redis that no longer keeps its data is worse', async () => {
     const versions = [{ persistence: 'always' }, { persistence: 'none' }].map(onServers)
     const { out } = await diffOn(versions, '--runs 30 --faults crash --json')
-    expect(JSON.parse(out).conclusion).toMatch(/is worse .* the limit forgets/)
+    expect(JSON.parse(out).conclusion).toMatch(/is worse .* a limitation \(forgets: /)
   })
 
   it('so a Redis that keeps its data and has no replica has two limits less', async () => {
     const versions = [{}, { persistence: 'always', replication: 'none' }].map(onServers)
     const { code, out, text } = await diffOn(versions, '--runs 150', ['forgets', 'failover'])
     expect(text).toMatch(
-      /^✓ .* no longer has the limits (forgets and failover|failover and forgets)/,
+      /^✓ .* no longer has 2 limitations \((forgets: .*; failover|failover: .*; forgets): /,
     )
     expect(beyondScreen(out)).toEqual([])
     expect(code).toBe(0)

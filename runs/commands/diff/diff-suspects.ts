@@ -30,7 +30,7 @@ export interface SuspectGroup {
   readonly ending?: EndingName | undefined
   /** The run that shows the ending best, if no run of the other version has it. */
   readonly own?: FailingRun | undefined
-  /** A fixed run with a failure that the other version does not have in any. */
+  /** A systematic run with a failure that the other version does not have in any. */
   readonly fixed?: FailingRun
   /** For an operation: whether the other version has a race that may hide it. */
   readonly wasHidden?: boolean

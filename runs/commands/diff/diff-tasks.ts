@@ -1,6 +1,7 @@
 /** The work of threads for `diff`: comparing runs, and explaining what only one version shows. */
 
 import type { GuaranteeName } from '#checkers'
+import { isAsked } from '#checkers'
 import { advise } from '../../explain/answer/advise.ts'
 import type { OwnFinding } from '../../explain/answer/compare-answers.ts'
 import { diagnose } from '../../explain/diagnosis/diagnose.ts'
@@ -16,13 +17,18 @@ import { confirmDifference } from './difference.ts'
 import type { VersionDifference } from './difference.ts'
 import { confirmOwnEnding, stopsRenewing } from './own-ending.ts'
 import { currentHost } from '../../engine/plan/host.ts'
+import type { Plan } from '../../engine/plan/plan.ts'
+import { parsePlan } from '../../engine/plan/plan.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
 import type { Finding } from '../../explain/answer/answer.ts'
 import { withoutTraps } from '../../user-code/traps/traps.ts'
 import { counterexampleOf } from '../../explain/shrink/explain.ts'
+import { explainViolation } from '../fuzz/smallest.ts'
 import type { SuspectGroup } from './diff-suspects.ts'
+import { sourceOf } from '../fuzz/campaign-options.ts'
 import type { WorkerTask } from '../fuzz/workers.ts'
+import { showing } from './contrast.ts'
 import { explainOwnFailure } from './operation-differences.ts'
 
 /** A defect, a limit or a violated guarantee of only one version, with the smallest plan that shows it. */
@@ -50,21 +56,33 @@ interface GroupToExplain extends SuspectGroup {
 /** So many of the likeliest suspects are examined to the end, however busy the machine is. The others hardly matter. */
 const EXAMINED_MIN = 10
 
+/** A defect as `fuzz` reports it; undefined if that counterexample is no longer one of only this version. */
+const smallestOf = (contrast: Contrast, plan: Plan, { name }: Ending, options: CampaignOptions) => {
+  const { failing, other, guarantee } = contrast
+  const wanted = { source: sourceOf(options), asked: options.guarantee }
+  const made = explainViolation(failing, { guarantee, plan, ending: name }, wanted, () => undefined)
+  if ('unrepeatable' in made || made.ending?.name !== name) return undefined
+  const shows = showing({ runner: other }, { ...contrast, ending: name })
+  return shows(parsePlan(made.counterexample.plan)) && !shows(plan) ? undefined : made
+}
+
 /** A difference with its counterexample, and with its repair if the violation is part of the answer on the lock. */
 const foundDifference = (
   { failing, options }: GroupToExplain,
-  { failing: runner, guarantee, ending: name }: Contrast,
+  contrast: Contrast,
   { plan, minimal, similar }: VersionDifference,
   known?: Ending,
 ): FoundDifference => {
+  const { failing: runner, guarantee, ending: name } = contrast
   const examined = { runner, guarantee }
   const byName = name !== undefined
   const counterexample = counterexampleOf({ ...examined, plan, minimal, everyFault: byName })
   const found = { failing, guarantee, counterexample, similar, byName }
   const ending = known ?? diagnose(examined, plan)?.ending
-  const isHarmful = byName || guarantee === options.guarantee || HARMFUL.includes(guarantee)
+  const isHarmful = byName || isAsked(guarantee, options.guarantee) || HARMFUL.includes(guarantee)
   if (ending === undefined || (isDefect(ending.name) && !isHarmful)) return found
-  return { ...found, ending, ...advise(examined, plan, ending) }
+  const smallest = isDefect(ending.name) ? smallestOf(contrast, plan, ending, options) : undefined
+  return { ...found, ...(smallest ?? { ending, ...advise(examined, plan, ending) }) }
 }
 
 const explainGroup = (

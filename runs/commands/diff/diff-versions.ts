@@ -1,7 +1,8 @@
 /** `diff`: runs two versions of a lock with the same random plans, and explains what only one of them violates. */
 
 import { isRealCode } from '#algorithms'
-import type { GuaranteeName } from '#checkers'
+import type { AskedGuarantee, GuaranteeName } from '#checkers'
+import { isGroup } from '#checkers'
 import type { TokenChange } from '../../explain/answer/compare-answers.ts'
 import { NOT_EXAMINED } from '../../explain/examine/examined.ts'
 import type { SearchSummary } from '../../explain/examine/examined.ts'
@@ -58,7 +59,9 @@ export interface DiffRequest extends CampaignOptions, IsolateOption {
 /** The result of a comparison. */
 export interface DiffResult {
   readonly versions: Versions
-  /** The only guarantee that was compared; all that decide if undefined. */
+  /** What the request has named as its guarantee, if anything. */
+  readonly asked?: AskedGuarantee
+  /** The same, unless it is a group such as `mutual-exclusion`. */
   readonly guarantee: GuaranteeName | undefined
   readonly seed: number
   /** The number of plans with which both versions were run. */
@@ -77,7 +80,7 @@ export interface DiffResult {
   readonly profileChanges: readonly ProfileChange[]
   /** Defects, limits and guarantees that only the new version showed in some runs, and whose examination was cut off. */
   readonly undecided: readonly string[]
-  /** What the fixed runs of the new version have tried. */
+  /** What the systematic runs of the new version have tried. */
   readonly search?: SearchSummary
   /** What its code does, and the verdicts do not cover. */
   readonly caveats?: readonly string[]
@@ -94,7 +97,8 @@ export const diffResultOf = (
   found: readonly FoundDifference[] = [],
 ): DiffResult => {
   const { runs, sums, prepared, examined } = done
-  const { guarantee, seed } = options
+  const { guarantee: asked, seed } = options
+  const guarantee = isGroup(asked) ? undefined : asked
   const preparedLeftOut = prepared - preparedAmong(runs, prepared)
   const counted = { versions, guarantee, seed, runs, preparedLeftOut, sums }
   const operations =
@@ -103,10 +107,16 @@ export const diffResultOf = (
       : undefined
   return {
     ...counted,
-    ...given({ operations, search: examined?.after.search, caveats: examined?.after.caveats }),
+    ...given({
+      asked,
+      operations,
+      search: examined?.after.search,
+      caveats: examined?.after.caveats,
+    }),
     ...sortedDifferences(found, versions, options),
     profileChanges: examined === undefined ? [] : comparedProfiles(versions, examined, options),
-    undecided: operations || examined?.after.whyIncomplete === undefined ? [] : ['its fixed runs'],
+    undecided:
+      operations || examined?.after.whyIncomplete === undefined ? [] : ['its systematic runs'],
     stopped: 'runs',
   }
 }

@@ -1,7 +1,7 @@
 /** The options that affect the runs of a campaign: in a request, in a saved campaign, and in the command that repeats it. */
 
 import * as v from 'valibot'
-import { guaranteeNames } from '#checkers'
+import { guaranteeNames, withGroups } from '#checkers'
 import { checkEffort } from '../../explain/examine/effort.ts'
 import { FAULT_KINDS } from '../../plans/random/kinds.ts'
 import type { CampaignOptions, PlanSource } from './campaign.ts'
@@ -17,7 +17,7 @@ export const CAMPAIGN_FIELDS = {
   seed: v.number(),
   faults: v.exactOptional(v.pipe(v.array(v.picklist(FAULT_KINDS)), v.readonly())),
   fencing: v.exactOptional(v.picklist(FENCING)),
-  guarantee: v.exactOptional(v.picklist(guaranteeNames)),
+  guarantee: v.exactOptional(v.picklist(withGroups(guaranteeNames))),
   parameters: v.exactOptional(v.record(v.string(), setting)),
   service: v.exactOptional(statedSchema),
   effort: v.exactOptional(v.number()),

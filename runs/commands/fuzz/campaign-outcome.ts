@@ -1,7 +1,8 @@
 /** The outcome of many runs of a lock, by the same rules as for a single run. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import type { GuaranteeName, VerdictName } from '#checkers'
+import type { AskedGuarantee, GuaranteeName, VerdictName } from '#checkers'
+import { membersOf } from '#checkers'
 import { EXIT, exitCodeOf, weigh } from '../../engine/run/outcome.ts'
 import type { EndedRun, ExitCode, WeighedVerdicts } from '../../engine/run/outcome.ts'
 import { guaranteesOf } from '../../engine/workloads/index.ts'
@@ -30,7 +31,7 @@ export interface CampaignOutcome extends WeighedVerdicts<JudgedRuns> {
 
 interface ManyRuns extends Pick<CampaignSum, 'runs' | 'errors'>, Pick<EndedRun, 'defective'> {
   /** The only guarantee that was checked. */
-  readonly asked?: GuaranteeName | undefined
+  readonly asked?: AskedGuarantee | undefined
   /** Violated guarantees that do not count, because their limits are accepted. */
   readonly accepted?: readonly GuaranteeName[]
   /** Further reasons why the runs prove little. */
@@ -43,7 +44,7 @@ export const campaignOutcome = (
   counts: { readonly [Guarantee in GuaranteeName]?: Readonly<VerdictCounts> },
   { runs, errors, asked, defective, doubts = [], accepted = [] }: ManyRuns,
 ): CampaignOutcome => {
-  const guarantees = asked === undefined ? matrixGuarantees(algorithm) : [asked]
+  const guarantees = asked === undefined ? matrixGuarantees(algorithm) : membersOf(asked)
   const verdicts = guarantees.map((guarantee) => ({
     guarantee,
     verdict: verdictOfRuns(counts[guarantee] ?? {}),

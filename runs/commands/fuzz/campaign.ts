@@ -2,7 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { guaranteeNames } from '#checkers'
-import type { GuaranteeName } from '#checkers'
+import type { AskedGuarantee, GuaranteeName } from '#checkers'
 import { LocksimBug, seedOfRun, SimulationError } from '#sim'
 import type { FactEvent } from '#sim'
 import { planDrawer } from '../../plans/random/draw.ts'
@@ -26,8 +26,8 @@ export interface CampaignOptions extends PlanOptions {
   /** The random seed. */
   readonly seed: number
   /** Check only this guarantee. It then decides the exit code, even if the lock does not document it. */
-  readonly guarantee?: GuaranteeName
-  /** How many times the usual budget the deeper fixed runs get; 1 by default. With 0, only the first level is made. */
+  readonly guarantee?: AskedGuarantee
+  /** How many times the usual budget the deeper systematic runs get; 1 by default. With 0, only the first level is made. */
   readonly effort?: number
 }
 

@@ -11,6 +11,7 @@ import { isScripted } from '../../engine/plan/work.ts'
 import { byNumbers } from '../../explain/answer/answer.ts'
 import { hasFailure, withoutShadowed } from '../../explain/diagnosis/failing-run.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
+import { simplestFirst } from '../../explain/examine/examined.ts'
 
 /** The random runs that a sum has kept for their endings, with their plans. */
 export const failingRunsIn = (
@@ -42,7 +43,7 @@ const rankOf = ({ guarantee, ending }: FailingRun): number => {
   return HARMFUL.includes(guarantee) ? HARMFUL.indexOf(guarantee) : HARMFUL.length
 }
 
-/** A limit is shown by its published timeline, or else by a fixed run, so that its words do not depend on the seed. */
+/** A limit is shown by its published timeline, or else by a systematic run, so that its words do not depend on the seed. */
 const placeOf = ({ ending, run, plan }: FailingRun): number => {
   if (isDefect(ending)) return Number(run === undefined)
   return run === undefined ? Number(isScripted(plan)) : 2
@@ -54,14 +55,11 @@ export const bestRunOf = (name: EndingName, failures: readonly FailingRun[]) =>
     .filter(({ ending }) => ending === name)
     .sort(byNumbers((one) => [rankOf(one), placeOf(one)]))[0]
 
-const countTroubles = ({ plan }: FailingRun): number =>
-  plan.faults.length + Object.keys(plan.clocks).length
-
 /** The simplest of these failures for each name. */
 const simplestOfEach = (failures: readonly FailingRun[]): readonly FailingRun[] =>
-  failures
-    .toSorted((one, other) => countTroubles(one) - countTroubles(other))
-    .filter((one, _index, all) => all.find(({ ending }) => ending === one.ending) === one)
+  simplestFirst(failures).filter(
+    (one, _index, all) => all.find(({ ending }) => ending === one.ending) === one,
+  )
 
 const lacking = (
   some: readonly FailingRun[],
@@ -70,13 +68,13 @@ const lacking = (
   some.filter((one) => others.every(({ ending }) => ending !== one.ending))
 
 /**
- * One run for each ending. For real code the fixed runs show the defects, because it is
- * slow to shrink. Long work counts only beside another limit, so it never decides an exit code.
+ * One run for each ending. A defect is shown by a systematic run if there is one, as in `check` and `diff`.
+ * Long work counts only beside another limit, so it never decides an exit code.
  */
 export const withFixedRuns = (
   random: readonly FailingRun[],
   { defects, limits }: Examined,
-  { isRealCode, wantsLongWork }: Readonly<Record<'isRealCode' | 'wantsLongWork', boolean>>,
+  { wantsLongWork }: { readonly wantsLongWork: boolean },
 ): readonly FailingRun[] => {
   const counts = ({ ending, guarantee }: FailingRun): boolean =>
     ending !== 'long-work' ||
@@ -87,10 +85,10 @@ export const withFixedRuns = (
     (name) => bestRunOf(name, others) ?? [],
   )
   const fixed = simplestOfEach(defects)
-  return isRealCode ? [...fixed, ...lacking(best, fixed)] : [...lacking(fixed, best), ...best]
+  return [...fixed, ...lacking(best, fixed)]
 }
 
-/** For failures that are named by their fault: one run for each guarantee and name. Fixed runs need no shrinking, so they are preferred. */
+/** For failures that are named by their fault: one run for each guarantee and name. Systematic runs need no shrinking, so they are preferred. */
 export const firstOfEachName = <One extends Omit<FailingRun, 'plan'>>(
   { defects, limits }: Examined,
   others: readonly One[],

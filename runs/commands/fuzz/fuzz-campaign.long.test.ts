@@ -135,7 +135,7 @@ describe('a campaign of a lock that keeps state between runs', () => {
       expect(result.found).toEqual([])
       expect(result.nondeterminism).toEqual([
         expect.stringMatching(
-          /^forgetful, seed \d+: violated exclusion\/belief in a fixed run, but not every time .*\nlikely cause: the module keeps/,
+          /^forgetful, seed \d+: violated exclusion\/belief in a systematic run, but not every time .*\nlikely cause: the module keeps/,
         ),
       ])
       expect(campaignAnswer(result).exitCode).toBe(2)

@@ -12,10 +12,10 @@ import type { Plan } from '../../engine/plan/plan.ts'
 import { parametersOf } from '../../engine/plan/resolve.ts'
 import { keptOrFresh } from '../../engine/runner/kept-packages.ts'
 import type { Keeping } from '../../engine/runner/kept-packages.ts'
+import { askableOf } from '../../engine/workloads/index.ts'
 import { auditDeterminism } from '../../user-code/threads/audit.ts'
 import type { PlansPool } from '../../user-code/threads/plans-pool.ts'
 import { takeLoadedThread } from '../../user-code/threads/dry-run.ts'
-import { guaranteesOf } from '../../engine/workloads/index.ts'
 import { watchCode } from './code.ts'
 import type { WatchedCode } from './code.ts'
 import { openFolder } from './fuzz-folder.ts'
@@ -40,7 +40,7 @@ const check = (algorithm: AnyAlgorithm, request: FuzzRequest): void => {
   }
   acceptedBy(algorithm, request.accept)
   const { guarantee } = request
-  const guarantees = guaranteesOf(algorithm)
+  const guarantees = askableOf(algorithm)
   if (guarantee !== undefined && !guarantees.includes(guarantee)) {
     throw new InputError(
       `no checker covers "${guarantee}" for ${algorithm.name}; expected one of ${guarantees.join(', ')}`,

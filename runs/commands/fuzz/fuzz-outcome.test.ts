@@ -68,20 +68,20 @@ describe('the exit code of a campaign', () => {
     expect(campaignAnswer(campaign(violated, { nondeterminism })).exitCode).toBe(2)
   })
 
-  it('is 4 if no time was left for all fixed runs, unless something was found', () => {
+  it('is 4 if no time was left for all systematic runs, unless something was found', () => {
     const examination = { runs: 9, cutOff: 0, whyIncomplete: ENDED_EARLY }
     expect(campaignAnswer(campaign({}, { examination })).exitCode).toBe(4)
     expect(campaignAnswer(campaign(violated, { examination })).exitCode).toBe(1)
   })
 
-  it('is 1 if only a fixed run violated a guarantee', () => {
+  it('is 1 if only a systematic run violated a guarantee', () => {
     expect(campaignAnswer(campaign({}, { found: [found({}, { runs: 0 })] })).exitCode).toBe(1)
   })
 
   it('follows the guarantee that was asked for', () => {
     const fairness = { fairness: { violated: 1 } }
     expect(campaignAnswer(campaign(fairness)).exitCode).toBe(0)
-    expect(campaignAnswer(campaign(fairness, { guarantee: 'fairness' })).exitCode).toBe(1)
+    expect(campaignAnswer(campaign(fairness, { asked: 'fairness' })).exitCode).toBe(1)
   })
 })
 
@@ -170,7 +170,7 @@ describe('the counterexample that is shown first', () => {
   })
 })
 
-describe('the faults that took effect in no random run', () => {
+describe('the faults that took effect in no run', () => {
   const textWith = (minimal: boolean): string => {
     const one = found({ faults: [PAUSE] })
     const result = campaign(

@@ -65,8 +65,8 @@ export const whyFewJudged = (
 
 /** Exit code 1 for a violation that decides, 2 if the lock's code failed, 4 if inconclusive. */
 const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
-  const { algorithm, found, guarantee: asked, runs, mishapCount: errors, edited } = result
-  // What only a fixed run has violated did not hold either.
+  const { algorithm, found, asked, runs, mishapCount: errors, edited } = result
+  // What only a systematic run has violated did not hold either.
   const shown = found.map(({ guarantee }) => [guarantee, { violated: 1 }] as const)
   const verdicts = { ...result.coverage.verdicts, ...Object.fromEntries(shown) }
   const defective = found.flatMap((one) => (isDefect(one.ending?.name) ? one.guarantee : []))
@@ -172,7 +172,7 @@ export const byReportOrder = byNumbers((one: ViolatedGuarantee) => {
   if (one.ending === undefined && one.decides && faultsOf(one).length === 0) return [1, ...size]
   if (!isAnswered(one)) return [3, Number(!one.decides), ...size]
   const place = ENDING_NAMES.indexOf(one.ending.name)
-  // Fixed runs keep their order, in which a cause comes before its consequences.
+  // Systematic runs keep their order, in which a cause comes before its consequences.
   const isFixed = isScripted(one.counterexample.plan)
   const troubles = faults.length + Object.keys(clocks).length
   return isDefectFound(one) ? [0, troubles, isFixed ? -1 : place] : [2, place]

@@ -1,7 +1,7 @@
 /** The request and the result of a campaign. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import type { GuaranteeName } from '#checkers'
+import type { AskedGuarantee, GuaranteeName } from '#checkers'
 import type { EndingName } from '../../engine/endings/endings.ts'
 import type { ExaminationSummary } from '../../explain/examine/examined.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
@@ -54,13 +54,13 @@ export interface FuzzRequest extends CampaignOptions, IsolateOption {
 export interface ViolatedGuarantee extends Finding {
   /** Whether it decides the exit code. */
   readonly decides: boolean
-  /** The first run that violated it, counted from 1; 0 if only a fixed run did. */
+  /** The first run that violated it, counted from 1; 0 if only a systematic run did. */
   readonly firstAtRun: number
   /** Number of runs that violated it. */
   readonly runs: number
   /** Whether it is the limit `late` or `cut-off`, which every lock with a lease has. */
   readonly anyLease: boolean
-  /** The smallest drawn plan with this cause, or the plan of a fixed run. */
+  /** The smallest drawn plan with this cause, or the plan of a systematic run. */
   readonly plan: Plan
   /** The file of the counterexample, if a folder was given. */
   readonly file?: string
@@ -88,7 +88,9 @@ export type Stopped = 'runs' | 'time' | 'found' | 'interrupted' | 'mishaps'
 /** The result of a campaign. */
 export interface FuzzResult {
   readonly algorithm: AnyAlgorithm
-  /** The only guarantee that was checked; all if undefined. */
+  /** What the request has named as its guarantee; all were checked if it is left out. */
+  readonly asked?: AskedGuarantee
+  /** The same, unless it is a group such as `mutual-exclusion`. */
   readonly guarantee: GuaranteeName | undefined
   readonly seed: number
   /** What was stated about its servers, in the request or in its module. The result holds only for such servers. */
@@ -96,13 +98,13 @@ export interface FuzzResult {
   /** The parameters of the lock that the request has set. */
   readonly parameters?: FuzzRequest['parameters']
   readonly runs: number
-  /** The fixed runs that came before those, and the profile that they measured. */
+  /** The systematic runs that came before those, and the profile that they measured. */
   readonly examination: ExaminationSummary
   /** The limits that the lock or the request accepts. */
   readonly accepts: readonly EndingName[]
   /** One for each defect, then for each limit, then for each other violated guarantee. */
   readonly found: readonly ViolatedGuarantee[]
-  /** Limits that could not be looked for, because the lock's own code failed in their fixed runs. */
+  /** Limits that could not be looked for, because the lock's own code failed in their systematic runs. */
   readonly unprobed: readonly EndingName[]
   /** Limits that were not looked for to the end, because the time was up or the campaign was interrupted. */
   readonly unfinished: readonly EndingName[]

@@ -1,8 +1,9 @@
 /** The state of a running `fuzz` campaign: when it ends, and its result. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { isOperation, isRealCode } from '#algorithms'
+import { isOperation } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
+import { isGroup, membersOf } from '#checkers'
 import { acceptedBy, hasDecidingFailure } from '../../engine/run/accepted-limits.ts'
 import { isDefect, isOfAnyLease } from '../../engine/endings/endings.ts'
 import { FAULT_KINDS, usualKindsOf } from '../../plans/random/kinds.ts'
@@ -157,7 +158,7 @@ export class FuzzState {
     const { guarantee: asked, until } = this.request
     const endsAtDefect = until === 'defect' && !this.accepts.some(isDefect)
     // Whether clients competed is always reported.
-    const checked = asked && ([asked, 'contention'] as const)
+    const checked = asked && ([...membersOf(asked), 'contention'] as const)
     // If only the first violation is wanted, it is named after shrinking.
     const naming = this.isShort ? undefined : { asked, endsAtDefect }
     for (const range of partsOf({ from, to }, this))
@@ -173,7 +174,6 @@ export class FuzzState {
     const named = isOperation(algorithm)
       ? firstOfEachName(this.examined, failures)
       : withFixedRuns(failures, isCutShort ? { ...this.examined, limits: [] } : this.examined, {
-          isRealCode: isRealCode(this.algorithm),
           wantsLongWork: (request.faults ?? request.guarantee) === undefined,
         })
     const others = this.violatedGuarantees.filter((name) =>
@@ -210,7 +210,8 @@ export class FuzzState {
     const order = isOperation(algorithm) ? byMildness(this.accepts) : byReportOrder
     return {
       algorithm,
-      guarantee: request.guarantee,
+      guarantee: isGroup(request.guarantee) ? undefined : request.guarantee,
+      ...given({ asked: request.guarantee }),
       seed: request.seed,
       service: statedFor(algorithm, request.service),
       parameters: request.parameters,
@@ -300,7 +301,7 @@ export class FuzzState {
   /** The guarantees that decide: the requested one, or those that decide for the lock. */
   private get deciding(): readonly GuaranteeName[] {
     const { guarantee } = this.request
-    if (guarantee !== undefined) return [guarantee]
+    if (guarantee !== undefined) return membersOf(guarantee)
     return guaranteesOf(this.algorithm).filter((name) => decides(this.algorithm, name))
   }
 }

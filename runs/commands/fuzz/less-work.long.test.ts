@@ -64,7 +64,7 @@ describe('a failure that cannot be shrunk, because the lock hangs with a smaller
 })
 
 describe('a campaign until a defect', () => {
-  // No fixed run suspends a machine, so only a random run finds its defect.
+  // No systematic run suspends a machine, so only a random run finds its defect.
   const racy = algorithmNamed('db-insert-sweeper')
   const faults = ['suspend'] as const
   const request = { runs: 1_000, seed: 0, faults, effort: 0, until: 'defect' } as const
@@ -109,7 +109,7 @@ describe('the first story of a built-in lock', () => {
     )[0] as FuzzResult
   const asked = { guarantee: 'exclusion/effect', faults: ['pause'] }
 
-  it('needs no fixed runs if a random one violates the guarantee that was asked for', async () => {
+  it('needs no systematic runs if a random one violates the guarantee that was asked for', async () => {
     expect(await first('redlock', asked)).toMatchObject({
       examination: { runs: 0 },
       stopped: 'found',
@@ -121,7 +121,7 @@ describe('the first story of a built-in lock', () => {
     expect([examination.runs > 0, runs, found]).toEqual([true, 20, []])
   })
 
-  it('is a defect from a fixed run if no guarantee was asked for', async () => {
+  it('is a defect from a systematic run if no guarantee was asked for', async () => {
     expect((await first('redis-blind-delete', {})).found[0]?.ending?.name).toBe('ends-other')
   })
 })

@@ -1,6 +1,6 @@
 /** Names the failures in a part of a campaign by how the hold ended. */
 
-import type { GuaranteeName } from '#checkers'
+import type { AskedGuarantee } from '#checkers'
 import type { FactEvent } from '#sim'
 import { isDefect } from '../../engine/endings/endings.ts'
 import {
@@ -27,7 +27,7 @@ export const failuresOfRun = (
   run: number,
   result: RunResult,
   facts: readonly FactEvent[],
-  asked: GuaranteeName | undefined,
+  asked: AskedGuarantee | undefined,
 ): readonly (FailingRun & RunEntry)[] =>
   failuresIn(runner, result, facts, asked).map((failure) => ({
     ...failure,
@@ -66,7 +66,7 @@ const showsDefect = (
 /** How failures are named. */
 export interface Naming {
   /** The guarantee that the user named, if any. */
-  readonly asked?: GuaranteeName | undefined
+  readonly asked?: AskedGuarantee | undefined
   /** Whether the first run with a defect is the last one. */
   readonly endsAtDefect?: boolean
 }

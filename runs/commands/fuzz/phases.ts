@@ -58,7 +58,7 @@ export interface Phase<Task = unknown, Result = unknown> {
   take(context: PhaseContext, result: Result, task: Task): void
 }
 
-/** The fixed runs, which find most defects and all usual limits. */
+/** The systematic runs, which find most defects and all usual limits. */
 const examination: Phase<ExamineOptions, Examined> = {
   name: 'examination',
   batches: ({ state }) => [{ tasks: [state.examining], isSmall: state.mayEndEarly }],
@@ -118,7 +118,7 @@ const shrinking: Phase<ShrinkTask, Finding | Unrepeatable> = {
 export const PHASES: readonly Phase[] = [examination, runs, shrinking]
 
 /**
- * For the first story of one guarantee of a built-in lock. Its first random runs mostly have it, so the fixed runs wait for
+ * For the first story of one guarantee of a built-in lock. Its first random runs mostly have it, so the systematic runs wait for
  * those. Without a guarantee they come first, because they tell a defect from a limit.
  */
 export const FIRST_STORY_PHASES: readonly Phase[] = [

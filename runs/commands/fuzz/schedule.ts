@@ -87,14 +87,14 @@ export const plansTask: WorkerTask<readonly Plan[], void> = {
   work: (runner, plans) => plans.forEach((plan) => tryTrial(runner, sparsePlan(plan), {})),
 }
 
-/** Makes the fixed runs of a lock. */
+/** Makes the systematic runs of a lock. */
 export const examineTask: WorkerTask<ExamineOptions, Examined> = {
   module,
   name: 'examineTask',
   work: examine,
 }
 
-/** What the fixed runs show. Nothing, if the lock crashes or hangs its worker. */
+/** What the systematic runs show. Nothing, if the lock crashes or hangs its worker. */
 export const examinedBy = async (
   workers: Workers,
   algorithm: AnyAlgorithm,
@@ -109,7 +109,7 @@ export const examinedBy = async (
     ...(!isOperation(algorithm) && {
       [kind === 'closed' ? 'unfinished' : 'unprobed']: LIMITS,
     }),
-    whyIncomplete: kind === 'closed' ? ENDED_EARLY : `in a fixed run, its code ${message}`,
+    whyIncomplete: kind === 'closed' ? ENDED_EARLY : `in a systematic run, its code ${message}`,
   }
 }
 

@@ -1,11 +1,12 @@
 /** Turns a run that violated a guarantee into a counterexample: shrinks its plan and explains it. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import type { GuaranteeName } from '#checkers'
+import type { AskedGuarantee } from '#checkers'
+import { isAsked } from '#checkers'
 import { SimulationError } from '#sim'
 import { advise, nameAdvice } from '../../explain/answer/advise.ts'
 import type { Advised } from '../../explain/answer/advise.ts'
-import { diagnose, diagnosisOf, explainerOf } from '../../explain/diagnosis/diagnose.ts'
+import { diagnose, diagnosisOf } from '../../explain/diagnosis/diagnose.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
 import { endsLike, observe } from '../../explain/diagnosis/observe-run.ts'
@@ -38,7 +39,7 @@ export interface ExplainOptions {
   /** The options of its campaign, which shrinking keeps to. */
   readonly source: PlanSource
   /** The guarantee that the user named, if any. */
-  readonly asked?: GuaranteeName | undefined
+  readonly asked?: AskedGuarantee | undefined
   /** Do not shrink the plan: a smaller one has hung or crashed a thread. */
   readonly asDrawn?: boolean
   /** If it is a limit, only its name and its repair are wanted. */
@@ -52,7 +53,7 @@ export const failingRunText = (
   { name }: AnyAlgorithm,
   { run, guarantee, plan }: FailingRun,
 ): string =>
-  `${name}, seed ${plan.seed}: violated ${guarantee} in ${run === undefined ? 'a fixed run' : `run ${run + 1}`}`
+  `${name}, seed ${plan.seed}: violated ${guarantee} in ${run === undefined ? 'a systematic run' : `run ${run + 1}`}`
 
 /** The reason why a run has no counterexample: it did not violate the guarantee again. */
 export interface Unrepeatable {
@@ -88,8 +89,8 @@ const beginShrinking = (
   const { run = 0, guarantee, plan: drawn } = failure
   const { source } = wanted
   begun(run)
-  const kinds = ('faults' in source ? source.faults : undefined) ?? [
-    ...usualKindsOf(runner.algorithm),
+  const kinds = [
+    ...(('faults' in source ? source.faults : undefined) ?? usualKindsOf(runner.algorithm)),
     ...drawn.faults.map(({ kind }) => kind),
   ]
   const failsSoon = failsAsSoonAs(runner, guarantee, drawn)
@@ -157,7 +158,7 @@ const explainFully = (shrinking: Shrinking) => {
   const plan = parsePlan(counterexample.plan)
   const ending = kept ?? diagnose(target, plan)?.ending
   if (ending === undefined) return { counterexample }
-  if (kept !== undefined || guarantee === asked || HARMFUL.includes(guarantee))
+  if (kept !== undefined || isAsked(guarantee, asked) || HARMFUL.includes(guarantee))
     return { counterexample, ending, ...repairSmallest(shrinking, plan, ending) }
   // A violation that does no harm accuses no lock.
   return isDefect(ending.name) ? { counterexample } : { counterexample, ending }
@@ -184,19 +185,14 @@ const explainAsDrawn = ({ failure, target, diagnosed }: Shrinking) => {
   return { counterexample, ...(ending && { ending, ...nameAdvice(target, failure.plan, ending) }) }
 }
 
-/** A fixed run has only the faults that it needs, and they are aimed by time. So it only loses the jobs that play no part. */
-const explainFixed = ({ target, failure, diagnosed }: Shrinking) => {
-  const seen = observe(target, failure.plan).ending
-  const isNamed =
-    failure.ending === undefined || (isDefect(seen?.name) && seen?.name === failure.ending)
-  const ending = isNamed ? seen : diagnosed()?.ending
-  const plan =
-    isNamed && seen && failure.rank !== undefined
-      ? explainerOf(target.runner.algorithm).trim(target, failure.plan, seen)
-      : failure.plan
-  const shown = plan === failure.plan ? ending : observe(target, plan).ending
+/** A limit in a systematic run has the faults of its kind, aimed at the right moments, so only a defect is shrunk. */
+const explainSystematic = (shrinking: Shrinking) => {
+  const { target, failure, diagnosed } = shrinking
+  if (isDefect(failure.ending)) return explainFully(shrinking)
+  const { plan } = failure
+  const ending = failure.ending === undefined ? observe(target, plan).ending : diagnosed()?.ending
   const counterexample = counterexampleOf({ ...target, plan, minimal: false, everyFault: true })
-  return { counterexample, ...(shown && { ending: shown, ...tryRepair(target, plan, shown) }) }
+  return { counterexample, ...(ending && { ending, ...tryRepair(target, plan, ending) }) }
 }
 
 const explainingBy =
@@ -229,6 +225,6 @@ export const shrinkViolation = explainingBy('shrink', shrinkFully)
 export const explainViolation = explainingBy('explain', (shrinking) => {
   const { asDrawn = false, mayBeRough = false } = shrinking
   if (asDrawn) return explainAsDrawn(shrinking)
-  if (isScripted(shrinking.failure.plan)) return explainFixed(shrinking)
+  if (isScripted(shrinking.failure.plan)) return explainSystematic(shrinking)
   return (mayBeRough ? explainRoughly(shrinking) : undefined) ?? explainFully(shrinking)
 })

@@ -35,7 +35,7 @@ describe('when the time is up', () => {
     expect(state.result()).toMatchObject({ runs: 12, stopped: 'time' })
   })
 
-  it('the fixed runs name the limits that they have not looked for', () => {
+  it('the systematic runs name the limits that they have not looked for', () => {
     const { defects, unprobed, unfinished } = examine(late, {})
     expect([defects, unprobed]).toEqual([[], []])
     expect(unfinished).toEqual(expect.arrayContaining(['late', 'forgets', 'clock']))
@@ -98,7 +98,7 @@ describe('the deadlines of a campaign', () => {
     expect(secondsUntil(started({ timeMs: 60_000 }).afterRuns())).toEqual([70])
   })
 
-  it('count the time before the campaign, but leave the fixed runs 10 s of processor time', () => {
+  it('count the time before the campaign, but leave the systematic runs 10 s of processor time', () => {
     started({})
     const after = (seconds: number) =>
       startTimeLimits(

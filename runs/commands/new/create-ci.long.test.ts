@@ -5,7 +5,6 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { commandIn } from '../../../test/support/helpers/command-in.ts'
 import { CAREFUL, CARELESS } from '../../../test/support/helpers/lock-source.ts'
-import { beyondScreen } from '../../../test/support/helpers/on-a-page.ts'
 import { keyLock } from '../../../test/support/helpers/real-module.ts'
 
 const project = (locksim?: string, more = {}) =>
@@ -63,10 +62,15 @@ describe('new --ci', () => {
   it('warns when it records a lock with a defect, and keeps an existing workflow', async () => {
     const workflow = '.github/workflows/locks.yml'
     const { folder, locksim } = project('file:l.tgz', { [workflow]: '# mine\n' })
-    const { out, err, text } = await locksim('new --ci redis-blind-delete')
-    expect(text).toContain('accepted, but better fix this defect: ends-other')
+    const { err, text } = await locksim('new --ci redis-blind-delete')
+    expect(text).toContain(
+      'A green check accepts this defect, which you had better fix: - a request ends a lock that is not its own',
+    )
+    expect(text).toMatch(
+      /mutual exclusion violated, although claimed: [^;]*; a green check accepts that/,
+    )
     expect(text).toContain('locks.yml was there already')
-    expect([err, beyondScreen(out)]).toEqual(['', []])
+    expect(err).toBe('')
     expect(readFileSync(join(folder, workflow), 'utf8')).toBe('# mine\n')
   })
 

@@ -11,7 +11,7 @@ export interface Names {
   readonly variable: string
 }
 
-const variableOf = (name: string): string => {
+export const variableOf = (name: string): string => {
   const camel = name
     .split(/[._-]+/)
     .filter((part) => part !== '')

@@ -42,7 +42,8 @@ export const HINTS = {
   longerRenewal: 'a renewal must set a lease that lasts until the next one',
   stopRenewal: 'stop the renewal, even if the release fails',
   repeatRelease: 'repeat the release until it is answered',
-  stopRetries: 'stop its retries, and release a grant that comes late',
+  stopRetries:
+    'when acquire gives up, stop its retries, leave any queue, and release a grant that comes late',
   undoAttempt: 'release what a failed attempt may have got',
   reloadScript: 'after NOSCRIPT, load the script again or send it with EVAL',
   reloadLibrary: 'after "Function not found", load the library again',
@@ -110,6 +111,8 @@ export const UNTESTED_HINTS = {
     'begin to listen before the check, or from its revision, or check again once you listen',
   onlyEarlier: 'wait only for entries that came before your own',
   repeatAfterError: 'do not count that error as done: send the request again',
+  keepDaemon: 'let the background process go on after a request that failed',
+  compareSwapped: 'take the lock only if GETSET returns the value that GET has returned',
   tokenWithLock: 'give each grant a higher token, in the step that takes the lock',
   serverClock: 'let the server compute and compare the expiry, by its own clock',
   keepConnection: 'keep the connection that has the lock open, and in use',

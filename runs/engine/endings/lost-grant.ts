@@ -1,6 +1,7 @@
 /** A client that worked without the lock: what had ended its grant, and which limit excuses that. */
 
 import { ALMOST_OVER } from '#checkers'
+import { roundedDuration } from '../plan/fault-words.ts'
 import { isClient, isPlainLock, workMaxMsOf } from '../plan/lock-setup.ts'
 import { hasFailedOver, hasWrongClock, isStoppingAt, serverFailure } from './failed-run.ts'
 import type { FailedRun, Revoked } from './failed-run.ts'
@@ -55,6 +56,10 @@ export const isWriteLate = (run: FailedRun, hold: HoldRecord, atMs: number): boo
 /** Whether a grant ended after SIGTERM, to which the lock reacts. */
 export const followsSignal = (run: FailedRun, { client, atMs }: Revoked): boolean =>
   run.measured.reactsToStop && isStoppingAt(run, client, atMs)
+
+/** `its lease of 30 s`. Without the length, a reader cannot see that the lock ended early. */
+export const leaseWords = ({ measured, setup }: FailedRun): string =>
+  measured.carrier === 'lease' ? `its lease of ${roundedDuration(workMaxMsOf(setup))}` : 'its lease'
 
 /** Whether a grant ended before its lease was over. */
 export const isYoung = (

@@ -27,6 +27,13 @@ export const remember = (
   hostGlobals.locksimLoaded?.(algorithm, absolute)
 }
 
+/** A changed copy of a lock, whose code is in the same module. Without this, reports on it would name no lines. */
+export const inModuleOf = (lock: AnyAlgorithm, copy: AnyAlgorithm): AnyAlgorithm => {
+  const absolute = references.get(lock)
+  if (absolute !== undefined) references.set(copy, absolute)
+  return copy
+}
+
 /** The lock that was loaded from this path, if any. */
 export const loadedAlgorithm = (reference: string): AnyAlgorithm | undefined =>
   byReference.get(currentHost().absolutePath(reference))

@@ -1,7 +1,8 @@
 /** Fields of locks, checkers and results under their names in release 7df8c2d, which called a guarantee a promise. */
 
 import type { Claim } from '#algorithms'
-import type { Checker } from '#checkers'
+import type { Checker, GroupName } from '#checkers'
+import { membersOf } from '#checkers'
 
 /**
  * Sets fields of an object, which keeps its class. If a program has frozen it, the result is another object that inherits the rest.
@@ -29,6 +30,12 @@ export const withPromise = <Result extends { readonly guarantee?: string | undef
   result: Result,
 ): Result => withFields(result, { promise: result.guarantee }, false)
 
+/** A claim of several guarantees by the name of their group. */
+export interface GroupClaim {
+  readonly guarantee: GroupName
+  readonly from: string
+}
+
 /** A claim as programs wrote it. */
 export interface OldClaim {
   readonly promise: Claim['guarantee']
@@ -36,16 +43,20 @@ export interface OldClaim {
 }
 
 // A copy of a claim or of a checker has only the new names, so the old ones were written by such a program.
-const claimNow = (claim: unknown): unknown => {
+const claimsNow = (claim: unknown): readonly unknown[] => {
   const { promise, ...rest } = (claim ?? {}) as Partial<Claim & OldClaim>
   const guarantee = promise ?? rest.guarantee
-  return guarantee === undefined ? claim : withPromise({ ...rest, guarantee })
+  return guarantee === undefined
+    ? [claim]
+    : membersOf(guarantee).map((name) => withPromise({ ...rest, guarantee: name }))
 }
 
-/** A lock whose claims have both names. An invalid one stays as it is, so that its mistakes can be reported. */
+/** A lock whose claims have both names, with one claim for each member of a group. An invalid one stays as it is, so that its mistakes can be reported. */
 export const withClaimNames = <Lock extends object>(lock: Lock): Lock => {
   const { claims } = lock as { readonly claims?: unknown }
-  return Array.isArray(claims) ? withFields(lock, { claims: claims.map(claimNow) }, true) : lock
+  return Array.isArray(claims)
+    ? withFields(lock, { claims: claims.flatMap(claimsNow) }, true)
+    : lock
 }
 
 const KINDS = { always: 'safety', eventually: 'liveness', sometimes: 'coverage' } as const

@@ -1,7 +1,7 @@
 /** The command that repeats a run. */
 
 import type { Fencing } from '#algorithms'
-import type { Plan } from './plan.ts'
+import type { Plan, PlanInput } from './plan.ts'
 import { shellWord } from './shell.ts'
 import { sparsePlan } from './sparse.ts'
 import { statedWords } from './service-options.ts'
@@ -79,3 +79,17 @@ export const planCommand = (plan: Plan): string =>
 /** The scenario, fault class or column that a request names, for messages. */
 export const situationIn = ({ scenario, under, column }: RunRequest): string =>
   scenario ?? under ?? column ?? 'this'
+
+/** The command that shows a counterexample on any machine. `reference` is the lock as commands name it. */
+export const portableCommand = (
+  { plan, guarantee }: { readonly plan: PlanInput; readonly guarantee: string },
+  reference: string,
+): string =>
+  commandLine([
+    'run',
+    reference,
+    '--plan',
+    JSON.stringify({ ...plan, algorithm: reference }),
+    '--guarantee',
+    guarantee,
+  ])

@@ -38,6 +38,6 @@ export const roundMsOf = ({ due }: WithSettings): number | undefined => due?.eve
 export const startOf = (startMs: readonly number[], index: number): number =>
   (startMs[index] ?? startMs.at(-1)) as number
 
-/** Whether the clients of a plan follow scripts, as in the fixed runs of the examination. */
+/** Whether the clients of a plan follow scripts, as in the systematic runs of the examination. */
 export const isScripted = ({ workload }: Pick<PlanInput, 'workload'>): boolean =>
   workload?.scripts !== undefined

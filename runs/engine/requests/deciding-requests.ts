@@ -24,7 +24,7 @@ export const effectOf = ({ before, after }: TracedRequest) => {
 }
 
 /** Joins the requests to several servers, and counts those that repeat with the same result. */
-const grouped = (requests: readonly LoggedRequest[]): readonly RequestGroup[] => {
+export const grouped = (requests: readonly LoggedRequest[]): readonly RequestGroup[] => {
   const volleys: [LoggedRequest, ...LoggedRequest[]][] = []
   for (const request of requests) {
     const last = volleys.at(-1)
@@ -56,12 +56,12 @@ const grouped = (requests: readonly LoggedRequest[]): readonly RequestGroup[] =>
 
 /** Whether a request only begins, ends or prepares others. */
 export const isFraming = ({ verb, store, reply }: LoggedRequest): boolean =>
-  /^(?:BEGIN|START|COMMIT|ROLLBACK|PREPARE|MULTI|UNWATCH|CONNECT)$/.test(verb) ||
+  /^(?:BEGIN|START|COMMIT|ROLLBACK|PREPARE|MULTI|UNWATCH|CONNECT)$/i.test(verb) ||
   (store === 'sql' ? verb === 'SET' : reply === 'QUEUED')
 
 /** The effect of a transaction shows at its COMMIT, but belongs to its last write. */
 export const writerOf = ({ requests }: RequestLog, request: LoggedRequest): LoggedRequest =>
-  (request.verb === 'COMMIT' &&
+  (request.verb.toUpperCase() === 'COMMIT' &&
     requests.findLast(
       ({ connection, hold, sent, accesses }) =>
         connection === request.connection &&
@@ -85,10 +85,24 @@ export const requestBehindChange = ({ requests, indexOf }: RequestLog, change: F
   )
 }
 
-const OF_CALL_MAX = 3
+const OF_CALL_MAX = 4
 
 const isCleanUp = ({ verb, reply }: LoggedRequest): boolean =>
-  /^(?:BEGIN|ROLLBACK|MULTI)$/.test(verb) || reply === 'QUEUED'
+  /^(?:BEGIN|ROLLBACK|MULTI)$/i.test(verb) || reply === 'QUEUED'
+
+/** Without the first try of a request that lacked its parent node, and what the client did about that. */
+const sinceLastTry = (requests: readonly LoggedRequest[]): readonly LoggedRequest[] => {
+  const again = requests.findLastIndex(
+    (one, at) =>
+      one.result === 'done' &&
+      requests
+        .slice(0, at)
+        .some(
+          ({ line, verb, reply }) => line === one.line && verb === one.verb && reply === 'NONODE',
+        ),
+  )
+  return requests.slice(Math.max(0, again))
+}
 
 /** The requests of the stage that broke the rule. If it has sent none in time, those that came next. */
 const ofBreach = (requests: readonly LoggedRequest[], breach: Breach): readonly RequestGroup[] => {
@@ -99,7 +113,7 @@ const ofBreach = (requests: readonly LoggedRequest[], breach: Breach): readonly 
       one.stage === stage ||
       (one.stage === 'idle' && (stage === 'acquire' || effectOf(one) !== 'none')),
   )
-  const inTime = grouped(ofStage.filter((one) => one.atMs <= atMs))
+  const inTime = grouped(sinceLastTry(ofStage.filter((one) => one.atMs <= atMs)))
   const telling =
     inTime.length > OF_CALL_MAX ? inTime.filter(({ volley }) => !isCleanUp(volley[0])) : inTime
   if (telling.length > 0) return telling.slice(-OF_CALL_MAX)
@@ -109,7 +123,14 @@ const ofBreach = (requests: readonly LoggedRequest[], breach: Breach): readonly 
 
 /** The last requests of a client that waits: a refusal or an error that repeats. */
 const ofWaiter = (requests: readonly LoggedRequest[], client: string): readonly RequestGroup[] =>
-  grouped(requests.filter((one) => one.client === client && one.stage === 'acquire'))
+  grouped(
+    requests.filter(
+      (one) =>
+        one.client === client &&
+        one.stage === 'acquire' &&
+        (one.verb !== 'CONNECT' || one.result !== 'done'),
+    ),
+  )
     .filter(
       (one, _index, all) =>
         all.findLast(({ volley }) => volley[0].shape === one.volley[0].shape) === one,

@@ -6,18 +6,22 @@ import type { FactEvent } from '#sim'
 import type { Breach } from '../endings/endings.ts'
 import { holdNames } from '../endings/hold-readers.ts'
 import { holdRecordsAt, isWorking, WORK_THREW } from '../endings/hold-records.ts'
+import { isClient } from '../plan/lock-setup.ts'
+import { omitted } from '../plan/defaults.ts'
 import { withShortTimes } from '../plan/time-words.ts'
+import type { Scope } from './context-requests.ts'
+import { lastOfSilent, processEndsIn, pushesIn, withContext } from './context-requests.ts'
 import { effectOf, requestBehindChange, withRequests, writerOf } from './deciding-requests.ts'
 import type { RequestGroup } from './deciding-requests.ts'
 import type { Evidence } from './evidence.ts'
 import { keptGrantsIn } from './kept-grants.ts'
-import type { RequestLog } from './request-log.ts'
+import type { LoggedRequest, ProcessEnd, RequestLog } from './request-log.ts'
 import { requestSteps } from './request-step.ts'
 
 /** A fact in words. */
 type Told = readonly (readonly [FactEvent, string])[]
 
-const ENDS = { expired: 'expires', 'session-ended': 'ends with its connection', lost: 'is lost' }
+const ENDS = { expired: 'expires', 'session-ended': 'ends with its session', lost: 'is lost' }
 
 const factText = (fact: FactEvent, facts: readonly FactEvent[]): string | undefined => {
   const { node, atMs } = fact
@@ -39,7 +43,7 @@ const factText = (fact: FactEvent, facts: readonly FactEvent[]): string | undefi
     case 'reentering':
       return `${node} asks for its lock a second time`
     case 'leaving-inner':
-      return `${node} releases only the inner grant`
+      return `${node} releases only its inner lock`
     case 'work-blocked':
       return `the work of ${node} ${fact.timedOut ? 'times out while it waits' : 'still waits'} for ${fact.on}`
     case 'denied':
@@ -68,16 +72,17 @@ const errorSteps = (facts: readonly FactEvent[], clients: readonly string[]): To
     .map(([text, { at, times }]) => [at, times === 1 ? text : `${text} (${numeral(times)} times)`])
 }
 
-/** A fault that hits several servers at once is one step. */
+/** So many faults of one kind at one instant get a step each. More hit a whole group of servers. */
+const ALIKE_MAX = 3
+
 const faultSteps = (facts: readonly FactEvent[]): Told => {
   const begun = facts.filter((fact) => fact.kind === 'fault-began')
   return begun.flatMap((fact) => {
-    const [first, ...alike] = begun.filter(
-      ({ what, atMs }) => what === fact.what && atMs === fact.atMs,
-    )
-    const more = alike.length === 0 ? '' : ` (and ${alike.length} more like it)`
-    return first === fact
-      ? [[fact, `${withNumerals(withShortTimes(fact.text))}${more}`] as const]
+    const alike = begun.filter(({ what, atMs }) => what === fact.what && atMs === fact.atMs)
+    const text = withNumerals(withShortTimes(fact.text))
+    if (alike.length <= ALIKE_MAX) return [[fact, text] as const]
+    return alike[0] === fact
+      ? [[fact, `${text} (and ${alike.length - 1} more like it)`] as const]
       : []
   })
 }
@@ -115,6 +120,28 @@ const repeatedRemovals = (log: RequestLog, past: readonly FactEvent[]): Told =>
       )
     : []
 
+/** Leaves out that a request of an acquire has not changed the holder, if an earlier step has just named that holder. */
+const withoutKnownHolders = (steps: Evidence): Evidence => {
+  let known: string | undefined
+  return steps.map((step) => {
+    const { request } = step
+    if (request?.effect === undefined) return step
+    const [before, after] = [request.heldBefore, request.heldAfter].map((text) =>
+      text?.replace(/ until .*/, ''),
+    )
+    const isKnown =
+      request.heldBefore === request.heldAfter &&
+      before === known &&
+      step.text.endsWith('acquire sends')
+    known = after
+    return isKnown ? { ...step, request: omitted(request, 'effect') } : step
+  })
+}
+
+/** A daemon by its node, and any other process by its name and its client. */
+export const processName = ({ node, name }: ProcessEnd): string =>
+  isClient(node) ? `the background process "${name}" of ${node}` : `the background process ${node}`
+
 /** The steps around the deciding requests: faults, grants and their ends, and errors. */
 export const evidenceOf = (
   log: RequestLog,
@@ -123,8 +150,9 @@ export const evidenceOf = (
   {
     events,
     isWait,
+    waiter,
     showsHolder,
-  }: Pick<Witness, 'events'> & Record<'isWait' | 'showsHolder', boolean>,
+  }: Pick<Witness, 'events'> & Pick<Scope, 'waiter'> & Record<'isWait' | 'showsHolder', boolean>,
 ): Evidence => {
   const { facts, indexOf } = log
   const dead = [...holdRecordsAt(facts, atMs).values()].filter(
@@ -165,9 +193,33 @@ export const evidenceOf = (
     const request = fact.cause === 'request' && matters ? requestBehindChange(log, fact) : undefined
     return request === undefined ? [] : [writerOf(log, request), request]
   })
-  return [
-    ...withRequests(log, groups, removals).flatMap((group) =>
-      requestSteps(log, group, { showsHolder, harmMs: atMs }),
+  const scope = {
+    hold,
+    stage,
+    atMs,
+    waiter,
+    rivals: holds.flatMap((one) => (one === hold ? [] : (one ?? []))),
+  }
+  const context = withContext(log, groups, scope)
+  const isNew = (request: LoggedRequest): boolean =>
+    !context.groups.some(({ volley, repeats }) => [volley, ...repeats].flat().includes(request))
+  const steps = [
+    ...pushesIn(log, scope).map(({ node, text, ...at }) => ({
+      atMs: at.atMs,
+      index: at.index,
+      text: `${node} is notified: ${text}`,
+    })),
+    ...[lastOfSilent(log, scope) ?? []].flat().map(({ client, ...at }) => ({
+      ...at,
+      text: `the acquire of ${client} sends nothing more, and does not return`,
+    })),
+    ...processEndsIn(log, scope).map((end) => ({
+      atMs: end.atMs,
+      index: end.index,
+      text: `${processName(end)} ends`,
+    })),
+    ...withRequests(log, context.groups, [...context.single.filter(isNew), ...removals]).flatMap(
+      (group) => requestSteps(log, group, { showsHolder, harmMs: atMs }),
     ),
     ...log.poolWaits.flatMap(({ client, what, ...at }) =>
       stage === 'acquire' && senders.includes(client)
@@ -183,8 +235,10 @@ export const evidenceOf = (
       atMs: fact.atMs,
       index: indexOf(fact),
       text,
+      ...(fact.kind === 'fault-began' && { isFault: true as const }),
     })),
   ]
     .sort((one, other) => one.index - other.index)
     .map(({ index: _index, ...step }) => step)
+  return withoutKnownHolders(steps)
 }

@@ -14,6 +14,10 @@ const quoteSchema = v.object({
   heldBefore: v.nullable(v.string()),
   /** Holder and expiry afterwards. */
   heldAfter: v.nullable(v.string()),
+  /** To which servers it went, how often, and for whom it waited. */
+  remarks: v.exactOptional(v.array(v.string())),
+  /** What it did to the lock, in words; left out if the reply says it all. */
+  effect: v.exactOptional(v.string()),
   /** The commands that a script or MULTI has run, each with its reply. */
   commands: v.exactOptional(v.array(v.string())),
 })
@@ -24,6 +28,8 @@ export const evidenceSchema = v.array(
     atMs: v.number(),
     /** What happens, in words. */
     text: v.string(),
+    /** Set if it is an injected fault. */
+    isFault: v.exactOptional(v.literal(true)),
     /** The request that is sent, if it decides. */
     request: v.exactOptional(quoteSchema),
   }),

@@ -15,7 +15,7 @@ export const NO_ANSWER = 'no reply in time'
 /** The result of each request, by its number. */
 export type Answers = ReadonlyMap<number, string>
 
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null
 
 /** Omits random parts of values: `client-1.1.90203396` becomes `client-1`. */
@@ -25,7 +25,7 @@ export const withoutNoise = (text: string): string => text.replace(/\.\d+\.[0-9a
 const lastOf = (text: string): string =>
   text.startsWith('/') ? text.slice(text.lastIndexOf('/') + 1) : text
 
-const valueText = (value: unknown): string => {
+export const valueText = (value: unknown): string => {
   if (typeof value === 'string') return shorten(lastOf(withoutNoise(value)))
   if (Array.isArray(value)) return value.map((item) => valueText(item)).join(' ')
   if (isObject(value)) {
@@ -168,11 +168,17 @@ export const readableReply = (body: unknown): string => {
 }
 
 /** Collects the replies in a trace. */
-export const answersOf = (events: readonly TraceEvent[], textOf = replyText): Answers => {
+export const answersOf = (
+  events: readonly TraceEvent[],
+  textOf?: (reply: unknown, request: unknown) => string,
+): Answers => {
+  const requests = new Map<number, unknown>()
   const sent = new Map<number, string>()
   const answers = new Map<number, string>()
   for (const event of events) {
-    if (event.kind === 'reply-sent') sent.set(event.message, textOf(event.body))
+    if (event.kind === 'request-sent' && textOf) requests.set(event.message, event.body)
+    else if (event.kind === 'reply-sent')
+      sent.set(event.message, (textOf ?? replyText)(event.body, requests.get(event.message)))
     else if (event.kind === 'message-lost') {
       const reply = sent.get(event.message)
       if (reply !== undefined && event.why === CONNECTION_BREAKS)

@@ -57,6 +57,22 @@ const statementText = (
   }
 }
 
+/** The named locks of PostgreSQL and MySQL, by the names of their functions. */
+const namedLockText = (one: SqlStatement): string | undefined => {
+  switch (one.kind) {
+    case 'advisory lock':
+      return `pg_${one.ifLocked === 'nowait' ? 'try_' : ''}advisory_${one.scope === 'transaction' ? 'xact_' : ''}lock '${one.key}'`
+    case 'advisory unlock':
+      return `pg_advisory_unlock '${one.key}'`
+    case 'get lock':
+      return `GET_LOCK '${one.key}', waiting up to ${one.timeoutMs} ms`
+    case 'release lock':
+      return `RELEASE_LOCK '${one.key}'`
+    default:
+      return undefined
+  }
+}
+
 const stepsText = (steps: EtcdTransaction['success']): string =>
   steps
     .map(
@@ -88,7 +104,7 @@ export const modelText = (body: Readonly<Record<string, unknown>>): string | und
     if ([compare, success, failure].every(Array.isArray)) return transactionText(body as never)
     return typeof op === 'string' && typeof condition === 'object'
       ? itemText(body as never)
-      : undefined
+      : namedLockText(body as never)
   } catch (error) {
     if (error instanceof TypeError) return undefined
     throw error

@@ -8,7 +8,8 @@ import { RACE_MS } from '../endings/hindrances.ts'
 import type { Plan } from '../plan/plan.ts'
 import { maskedData } from '../run/masked-events.ts'
 import type { RunOptions, RunRecorder } from '../run/run-plan.ts'
-import { answersOf, asIntegers, readableReply } from './message-rows.ts'
+import { answersOf, asIntegers, isObject, valueText } from './message-rows.ts'
+import { replyTo } from './reply-words.ts'
 import type { RequestMeaning } from './request-meaning.ts'
 import { meaningOfRequest } from './request-result.ts'
 import type { LockState, RecorderOptions, TracedRequest, TracedRun } from './traced-requests.ts'
@@ -35,7 +36,14 @@ export interface LoggedRequest extends TracedRequest, RequestMeaning {
 
 type PoolWait = TracePosition & Readonly<Record<'client' | 'what', string>>
 
+/** A process of a node that has returned by itself. */
+export type ProcessEnd = TracePosition & Readonly<Record<'node' | 'name' | 'hold', string>>
+
 export interface RequestLog extends TracedRun {
+  /** What servers have sent to clients without being asked. */
+  readonly pushes: readonly (TracePosition & { readonly node: string; readonly body: unknown })[]
+  /** The ends of the daemons and background processes of a model. */
+  readonly processEnds: readonly ProcessEnd[]
   /** In the order of sending. */
   readonly requests: readonly LoggedRequest[]
   /** The first wait for a full pool of each client that has sent nothing since. */
@@ -59,11 +67,15 @@ interface Notes {
   lastState?: LockState | undefined
 }
 
+/** The main process of a client, and those of the client libraries. */
+const NOT_OF_MODEL = /^(?:client$|zookeeper |etcd |cp )/
+
 const collectNotes = () => {
   const events: TraceEvent[] = []
   const all = new Map<number | undefined, Notes>()
   const states = new Map<string, LockState>()
   const poolWaits = new Map<string, PoolWait>()
+  const processEnds: ProcessEnd[] = []
   let sender: Pick<Notes, 'connection' | 'caller'> = {}
   const record = (event: TraceEvent): void => {
     const now = { atMs: event.atMs, index: events.push(event) - 1 }
@@ -90,8 +102,12 @@ const collectNotes = () => {
       const now = { atMs: events.at(-1)?.atMs ?? 0, index: events.length - 0.5 }
       if (!poolWaits.has(client)) poolWaits.set(client, { ...now, client, what })
     },
+    returned(name, { client: node, hold }, atMs) {
+      if (!NOT_OF_MODEL.test(name))
+        processEnds.push({ atMs, index: events.length - 0.5, node, name, hold })
+    },
   }
-  return { events, all, poolWaits, record, log }
+  return { events, all, poolWaits, processEnds, record, log }
 }
 
 /** A request that waits for its reply has made only those changes that name its hold. */
@@ -117,25 +133,23 @@ const ownEffect = (events: readonly TraceEvent[], request: TracedRequest, notes:
 }
 
 /** A reply in the terms of the client that has asked. */
-const asSeen = (text: string, { body }: TracedRequest, { reply }: Notes, lock: AnyAlgorithm) => {
+const asSeen = (text: string, { reply }: Notes, lock: AnyAlgorithm) => {
   if (reply?.ok !== true) return text
   if (typeof reply.value === 'boolean') return isRealCode(lock) ? asIntegers(text) : text
-  // ZooKeeper answers `exists` without an error in both cases.
-  const { zxid, value } = Object(reply.value) as Record<string, unknown>
-  return zxid !== undefined && (body as { op?: string }).op === 'exists'
-    ? text.replace(/^ok/, value === undefined ? 'no node' : 'exists')
-    : text
+  const [row] = text === '1 row' && Array.isArray(reply.value) ? reply.value : []
+  const columns = isObject(row) ? valueText(row['columns']) : ''
+  return columns === '' ? text : `${text} (${columns})`
 }
 
 /** Joins the traced requests of a run with the notes on them. */
 const logOf = (
   traced: TracedRun,
-  { events, all, poolWaits }: ReturnType<typeof collectNotes>,
+  { events, all, poolWaits, processEnds }: ReturnType<typeof collectNotes>,
   indices: ReadonlyMap<FactEvent, number>,
 ): RequestLog => {
   const { algorithm } = traced.result
   const mask = algorithm.realCode?.hooks.mask ?? ((text: string) => text)
-  const replies = answersOf(events, readableReply)
+  const replies = answersOf(events, replyTo)
   const requests = traced.requests
     // The end of the run has cut off the last replies.
     .filter((one) => one.reply !== undefined || one.atMs < traced.result.endedAtMs - RACE_MS)
@@ -144,7 +158,7 @@ const logOf = (
       const { connection, blockers, sent, seen, isLost } = notes
       const accesses = maskedData(notes.accesses, mask)
       const error = isLost ? undefined : notes.caller?.error
-      const late = notes.reply ? `${readableReply(notes.reply)}, but` : 'no reply;'
+      const late = notes.reply ? `${replyTo(notes.reply, request.body)}, but` : 'no reply;'
       const reply =
         error === undefined
           ? replies.get(request.message)
@@ -153,7 +167,7 @@ const logOf = (
         ...request,
         ...meaningOfRequest(request.body, notes.reply, accesses),
         ...ownEffect(events, request, notes),
-        ...(reply !== undefined && { reply: asSeen(reply, request, notes, algorithm) }),
+        ...(reply !== undefined && { reply: asSeen(reply, notes, algorithm) }),
         connection,
         accesses,
         blockers,
@@ -165,6 +179,10 @@ const logOf = (
     ...traced,
     requests,
     poolWaits: [...poolWaits.values()],
+    pushes: events.flatMap((one, index) =>
+      one.kind === 'push-arrived' ? { atMs: one.atMs, node: one.node, body: one.body, index } : [],
+    ),
+    processEnds: isRealCode(algorithm) ? [] : processEnds,
     indexOf: (fact) => indices.get(fact) ?? 0,
   }
 }

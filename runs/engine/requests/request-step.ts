@@ -2,26 +2,20 @@
 
 import { inMs, numeral } from '#checkers'
 import { RACE_MS } from '../endings/hindrances.ts'
+import { given } from '../plan/defaults.ts'
 import { roundedDuration } from '../plan/fault-words.ts'
 import { isClient } from '../plan/lock-setup.ts'
 import { effectOf, isFraming } from './deciding-requests.ts'
 import type { RequestGroup } from './deciding-requests.ts'
+import { effectText, stateText } from './effect-words.ts'
 import type { Evidence } from './evidence.ts'
 import { asIntegers, readableReply } from './message-rows.ts'
 import { nodesText } from './nodes-text.ts'
 import { quotedText, spokenWords } from './quoted-text.ts'
 import type { LoggedRequest, RequestLog, TracePosition } from './request-log.ts'
 import { hasReply } from './traced-requests.ts'
-import type { LockState } from './traced-requests.ts'
 
 type PlacedStep = Evidence[number] & TracePosition
-
-const stateText = (state: LockState | undefined, timeText: (ms: number) => string): string => {
-  if (state === undefined) return 'free'
-  const { client, untilMs } = state
-  if (untilMs === undefined) return `held by ${client}`
-  return `held by ${client} ${untilMs === Infinity ? 'without expiry' : `until ${timeText(untilMs)}`}`
-}
 
 /** One text, or if the servers differ, each with its servers. */
 const perServer = (volley: readonly LoggedRequest[], textOf: (one: LoggedRequest) => string) => {
@@ -33,11 +27,21 @@ const perServer = (volley: readonly LoggedRequest[], textOf: (one: LoggedRequest
     : texts.map((text) => `${text} (${serversOf(text)})`).join(', ')
 }
 
-const DURING = {
-  acquire: 'in acquire',
-  work: 'during its work',
-  release: 'in release',
-  idle: 'after its call has returned',
+const DURING = { work: 'during its work', idle: 'after its call has returned' }
+
+/** The words before a request. `sentAt` is given if it takes effect much later than it was sent. */
+const leadOf = (
+  { client, stage }: LoggedRequest,
+  sentAt: string | undefined,
+  isExecuted: boolean,
+): string => {
+  const isOfCall = isClient(client) && (stage === 'acquire' || stage === 'release')
+  const when =
+    isClient(client) && (stage === 'work' || stage === 'idle') ? DURING[stage] : undefined
+  if (sentAt === undefined)
+    return `${isOfCall ? `${client}’s ${stage}` : when ? `${client}, ${when},` : client} sends`
+  const what = isOfCall ? `${client}’s ${stage}` : `a request of ${client}`
+  return `${what}, sent at ${sentAt}${when ? ` ${when}` : ''}, ${isExecuted ? 'is finally executed' : 'finally arrives'}:`
 }
 
 const withShortIds = (reply: string): string =>
@@ -99,7 +103,7 @@ const requestStep = (
   { showsHolder, harmMs }: StepOptions,
 ): PlacedStep => {
   const { repeats } = group
-  const [{ atMs, client, line = null, body, stage }] = volley
+  const [{ atMs, client, line = null, body }] = volley
   const handled = volley.filter((one) => hasReply(one) || effectOf(one) !== 'none')
   // Rounding must not hide that the expiry has moved.
   const isSlight = handled.some(
@@ -107,14 +111,13 @@ const requestStep = (
       effectOf(one) !== 'none' &&
       stateText(one.before, roundedDuration) === stateText(one.after, roundedDuration),
   )
+  const timeText = isSlight ? inMs : roundedDuration
   const telling = handled.filter((one) => !isFraming(one) || effectOf(one) !== 'none')
   const held = (when: 'before' | 'after') =>
     perServer(
       showsHolder ? telling : [],
       (one) =>
-        one.permits?.[when] ??
-        otherKeyText(log, one, when) ??
-        stateText(one[when], isSlight ? inMs : roundedDuration),
+        one.permits?.[when] ?? otherKeyText(log, one, when) ?? stateText(one[when], timeText),
     ) || null
   const [first = volley[0]] = handled.toSorted((one, other) => one.done.index - other.done.index)
   const blockers = [
@@ -129,35 +132,56 @@ const requestStep = (
   ]
   const hasStopped = log.facts.some(
     (one) =>
-      (one.kind === 'crashed' || one.kind === 'paused') &&
+      one.kind === 'crashed' &&
       one.node === client &&
       log.indexOf(one) > first.sent.index &&
       log.indexOf(one) < first.done.index,
   )
   const isSlow = hasStopped || first.done.atMs - atMs > RACE_MS
   // What matters about a request that is executed after the harm is that it had no reply.
-  const [place, delay] =
-    isSlow && first.done.atMs > harmMs + RACE_MS
-      ? [first.sent, `executed at ${roundedDuration(first.done.atMs)}`]
-      : [first.done, `under way since ${roundedDuration(atMs)}`]
+  const isAfterHarm = isSlow && first.done.atMs > harmMs + RACE_MS
   const remarks = [
-    ...(group.volley.length > 1 ? [`to ${nodesText(volley.map(({ to }) => to))}`] : []),
+    ...(group.volley.length > 1 && new Set(volley.map(({ reply }) => reply)).size === 1
+      ? [`to ${nodesText(volley.map(({ to }) => to))}`]
+      : []),
     ...(repeats.length > 0
       ? [`${numeral(repeats.length + 1)} times since ${roundedDuration(group.volley[0].atMs)}`]
       : []),
-    ...(isSlow ? [delay] : []),
-    ...(blockers.length > 0 ? [`waiting for ${nodesText(blockers)}`] : []),
+    ...(isAfterHarm
+      ? [
+          `${handled.length > 0 ? 'executed' : 'arrives'} only at ${roundedDuration(first.done.atMs)}`,
+        ]
+      : []),
+    ...(blockers.length > 0 ? [`it waited for ${nodesText(blockers)}`] : []),
   ]
   const commands = innerCommands(first)
+  const [heldBefore, heldAfter] = [held('before'), held('after')]
+  const isOfLock = telling.every(
+    (one) => !one.permits && otherKeyText(log, one, 'after') === undefined,
+  )
+  const effect =
+    heldAfter === null
+      ? undefined
+      : isOfLock
+        ? effectText(telling, timeText)
+        : heldBefore === heldAfter
+          ? `before and after: ${heldAfter}`
+          : `before: ${heldBefore}; after: ${heldAfter}`
   return {
-    ...place,
-    text: [`${client} sends${isClient(client) ? ` ${DURING[stage]}` : ''}`, ...remarks].join(', '),
+    ...(isAfterHarm ? first.sent : first.done),
+    text: leadOf(
+      first,
+      isSlow && !isAfterHarm ? roundedDuration(atMs) : undefined,
+      handled.length > 0,
+    ),
     request: {
       line,
       command: quotedText(body),
       reply: perServer(volley, ({ reply = 'no reply' }) => withShortIds(reply)),
-      heldBefore: held('before'),
-      heldAfter: held('after'),
+      heldBefore,
+      heldAfter,
+      ...(remarks.length > 0 && { remarks }),
+      ...given({ effect }),
       ...(commands.length > 0 && { commands }),
     },
   }

@@ -1,6 +1,6 @@
 /** The outcome of a run: which guarantees it violated, which it did not test, and the exit code. */
 
-import { checkers, countOf, inMs } from '#checkers'
+import { checkers, countOf, inMs, isAsked, membersOf } from '#checkers'
 import type { GuaranteeName, RunEnd, Verdict, VerdictName } from '#checkers'
 import { faults } from '#sim'
 import { DEFAULTS } from '../plan/defaults.ts'
@@ -63,7 +63,7 @@ export const decides = (
   asked?: string,
   defective: readonly string[] = [],
 ): boolean =>
-  guarantee === asked ||
+  isAsked(guarantee, asked) ||
   defective.includes(guarantee) ||
   NEEDED_BY_ALL.some((name) => name === guarantee) ||
   isClaimed(lock, guarantee) ||
@@ -80,7 +80,7 @@ export const decidesWith = (
   defective?: readonly string[],
 ): boolean =>
   lacksDueTimes({ guarantee, verdict })
-    ? guarantee === asked
+    ? isAsked(guarantee, asked)
     : decides(lock, guarantee, asked, defective)
 
 /** Whether only runs made for this guarantee test it. */
@@ -101,8 +101,8 @@ export const isDoubtful = (
     return false
   // No number of runs would test it, and a warning says so.
   if (lock.holderBy === 'told' && guarantee === 'ownership')
-    return guarantee === asked || isClaimed(lock, guarantee)
-  return verdict !== 'untested' || guarantee === asked || !isOccasional(guarantee)
+    return isAsked(guarantee, asked) || isClaimed(lock, guarantee)
+  return verdict !== 'untested' || isAsked(guarantee, asked) || !isOccasional(guarantee)
 }
 
 /** Groups the verdicts on a lock. `asked` is the guarantee that the user named, if any. */
@@ -210,7 +210,9 @@ export const mainViolation = (
   { broken, undocumented }: Outcome,
   asked?: string,
 ): Verdict<string> | undefined =>
-  [...broken, ...undocumented].find(({ guarantee }) => guarantee === asked) ??
+  membersOf(asked).flatMap((name) =>
+    [...broken, ...undocumented].filter(({ guarantee }) => guarantee === name),
+  )[0] ??
   [broken, undocumented]
     .map(
       (some) =>

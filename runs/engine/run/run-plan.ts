@@ -8,6 +8,7 @@ import {
   LocksimBug,
   randomChoice,
   SimulationError,
+  stackOfLastEffect,
   streamOfNode,
   World,
 } from '#sim'
@@ -58,7 +59,10 @@ export interface RunOptions<Guarantee extends string = GuaranteeName> {
   /** Receives the hold for which a request is sent, right before its event. */
   readonly requested?: (origin: Origin) => void
   /** @internal Receives what the trace does not have about each request. `sends` comes right before its event. */
-  readonly log?: ServerLog & { sends(connection: Connection, caller: Caller | undefined): void }
+  readonly log?: ServerLog & {
+    sends(connection: Connection, caller: Caller | undefined): void
+    returned(process: string, origin: Origin, atMs: number): void
+  }
   /** Called when the lock's code looks for SIGTERM, or handles it. */
   readonly stopNoticed?: () => void
   /** Called when a server sets a timeout that no heartbeat can put off. */
@@ -161,6 +165,7 @@ export const simulate = (plan: Plan, lock: AnyAlgorithm, options: RunOptions): R
       stepped: (server, input) => workload.stepped?.(server, input),
       answered: replies?.see,
       handled: (server) => workload.handled?.(server),
+      returned: (name, origin) => options.log?.returned(name, origin, world.kernel.nowMs),
       stopNoticed: () => options.stopNoticed?.(),
       deadline: (afterMs) => options.deadline?.(afterMs),
       ...(options.record === undefined ? {} : { record: masking(mask, options.record) }),
@@ -276,7 +281,28 @@ const reasonOf = (stopped: StopReason, living: number): RunEnd['why'] => {
   }
 }
 
-const runWorld = (world: World, plan: Plan, { name: lock, realCode }: AnyAlgorithm) => {
+/** Whether a plan is being run again to find the line of its error. */
+let isLocating = false
+
+/** The line of a model that has caused an error. Real code names its lines itself. */
+const lineOfError = (
+  error: SimulationError,
+  plan: Plan,
+  algorithm: AnyAlgorithm,
+): string | undefined => {
+  const module = moduleOf(algorithm)
+  if (module === undefined || isRealCode(algorithm) || isLocating) return undefined
+  let stack = error.culprit ?? (error.cause instanceof Error ? error.cause : error).stack
+  if (stack === 'unknown') {
+    isLocating = true
+    stack = stackOfLastEffect(() => simulate(plan, algorithm, { checkers: [] }))
+    isLocating = false
+  }
+  return stack && currentHost().lineInStack(module, stack)
+}
+
+const runWorld = (world: World, plan: Plan, algorithm: AnyAlgorithm) => {
+  const { name: lock, realCode } = algorithm
   try {
     return currentHost().guarded(
       () => world.kernel.run(plan.horizonMs, plan.eventsMax),
@@ -285,13 +311,15 @@ const runWorld = (world: World, plan: Plan, { name: lock, realCode }: AnyAlgorit
   } catch (error) {
     if (error instanceof SimulationError) {
       const { node, process: name, effect, atMs } = error.place
+      const line = lineOfError(error, plan, algorithm)
       const where = [
         `${lock}, on ${node ?? 'a node'}`,
         ...(name === undefined || name === 'client' ? [] : [`in its process "${name}"`]),
         `at ${atMs ?? 0} ms`,
         ...(effect === undefined ? [] : [`(effect ${effect})`]),
       ].join(' ')
-      error.message = `${where}: ${realCode?.hooks.mask(error.message) ?? error.message}`
+      const message = realCode?.hooks.mask(error.message) ?? error.message
+      error.message = `${where}: ${message}${line === undefined ? '' : ` (${line})`}`
     }
     throw error
   }

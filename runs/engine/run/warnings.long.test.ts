@@ -135,7 +135,7 @@ describe('the short reason why a process has ended itself', () => {
     const first = { message: 'the process ended itself', reason }
     const result = { algorithm: {}, runs: 1, processEnded: { runs: 1, first } } as never
     expect(endedText(result, { isBrief: true })).toBe(
-      `its own code ended a process in 1 of 1 run: ${brief}`,
+      `its own code ended a process in 1 of 1 random run: ${brief}`,
     )
   })
 })

@@ -28,7 +28,7 @@ describe('a runner', () => {
       return true
     }
     const late = new Runner(algorithm, { deadline: { hasPassed, isFinite: true } })
-    expect(examine(late, { effort: 0 }).whyIncomplete).toBe('not all fixed runs were made')
+    expect(examine(late, { effort: 0 }).whyIncomplete).toBe('not all systematic runs were made')
     expect(other?.whyIncomplete).toBeUndefined()
     expect(other?.limits.map(({ ending }) => ending)).toContain('late')
   })

@@ -1,4 +1,4 @@
-/** The table of faults that can be aimed at a client and its servers. The fixed runs of every workload use it. */
+/** The table of faults that can be aimed at a client and its servers. The systematic runs of every workload use it. */
 
 import type { AnyFaultPlan, Moment, StallPoint, StallPoints } from '#sim'
 

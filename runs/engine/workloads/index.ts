@@ -1,6 +1,7 @@
 /** The registry of workloads: one line per workload. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { withGroups } from '#checkers'
 import { InputError } from '../plan/errors.ts'
 import { KIND_WORDS } from '../plan/run-kinds.ts'
 import type { KindWords } from '../plan/run-kinds.ts'
@@ -42,6 +43,9 @@ export const checkersFor = (algorithm: AnyAlgorithm, ...wanted: readonly string[
 /** The guarantees that the checkers of an algorithm cover. */
 export const guaranteesOf = (algorithm: AnyAlgorithm) =>
   checkersOf(algorithm).map(({ guarantee }) => guarantee)
+
+/** The names by which a user can ask for them. */
+export const askableOf = (algorithm: AnyAlgorithm) => withGroups(guaranteesOf(algorithm))
 
 export const wordsFor = (algorithm: AnyAlgorithm): KindWords =>
   KIND_WORDS[workloadOf(algorithm).kind]

@@ -6,7 +6,7 @@ import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { Runner } from '../../engine/runner/runner.ts'
 import { advise } from './advise.ts'
 
-/** The repair for the first fixed run that shows a defect. */
+/** The repair for the first systematic run that shows a defect. */
 const repairFor = (lock: string, defect: string) => {
   const algorithm = algorithmNamed(lock)
   const failure = examine(new Runner(algorithm), {}).defects.find(({ ending }) => ending === defect)
@@ -24,7 +24,7 @@ describe('a setting of a lock', () => {
     })
   })
 
-  it('is not advised if a fixed run still shows the defect with it', () => {
+  it('is not advised if a systematic run still shows the defect with it', () => {
     expect(repairFor('redis-setnx-getset-published', 'not-released').options).toBeUndefined()
   })
 })

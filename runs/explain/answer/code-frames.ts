@@ -8,22 +8,48 @@ import { maskedData } from '../../engine/run/masked-events.ts'
 
 const FRAMES_MAX = 2
 const LINES_MAX = 4
-const AROUND = 2
+/** The lines around a statement prepare its request and handle its reply. Without a cause, the reader has to find the mistake there. */
+const AROUND = { explained: { above: 1, below: 3 }, unexplained: { above: 3, below: 10 } } as const
 /** A longer line is minified. */
 const LENGTH_MAX = 300
 
 const isOpen = (text: string): boolean => text.split('(').length > text.split(')').length
 
+/** A line that begins or ends a function or a method of the module. */
+const BORDER = /^\S|^ {2}\},?$|^ {2}(?:\*|async )?\w+\(.*\{$/
+
+/** Comments and brackets say nothing. */
+const isTelling = (line: string): boolean => /^\s*[^\s/*].*\w/.test(line)
+
+const upTo = (lines: readonly string[], end: RegExp): readonly string[] => {
+  const at = lines.findIndex((line) => end.test(line))
+  return at < 0 ? lines : lines.slice(0, at)
+}
+
+/** A `yield*` that calls a method, as requests do. What follows it no longer handles the earlier reply. */
+const REQUEST = /yield\* (?:all\(|(?!me\.lost)[\w.]+\.\w+\()/
+
+/** Of these lines, counted away from a statement, those within its function, up to so many that say something. */
+const inSameFunction = (lines: readonly string[], most: number): readonly string[] => {
+  const inside = upTo(lines, BORDER)
+  const telling = inside.flatMap((line, at) => (isTelling(line) ? at : [])).slice(0, most)
+  return inside.slice(0, (telling.at(-1) ?? -1) + 1)
+}
+
 /** The lines of a call: the chain of methods before it, and its arguments. */
-const statementAt = (lines: readonly string[], number: number) => {
+const statementAt = (lines: readonly string[], number: number, isExplained: boolean) => {
+  const { above, below } = AROUND[isExplained ? 'explained' : 'unexplained']
   let [from, to] = [number - 1, number]
   while (to - from < LINES_MAX && isOpen(lines.slice(from, to).join(''))) to++
   while (to - from < LINES_MAX && from > 0 && /^\s*\./.test(lines[from] ?? '')) from--
   return {
     firstLine: from + 1,
-    above: lines.slice(Math.max(0, from - AROUND), from),
+    above: inSameFunction(
+      upTo(lines.slice(Math.max(0, from - 2 * above), from).toReversed(), /^\s*\}/),
+      above,
+    ).toReversed(),
     lines: lines.slice(from, to),
-    below: lines.slice(to, to + AROUND),
+    below: inSameFunction(upTo(lines.slice(to, to + 2 * below), REQUEST), below),
   }
 }
 
@@ -31,6 +57,7 @@ const statementAt = (lines: readonly string[], number: number) => {
 export const framesOf = (
   lock: AnyAlgorithm,
   places: readonly (string | undefined)[],
+  { isExplained = true } = {},
 ): readonly CodeFrame[] => {
   const module = moduleOf(lock)
   if (module === undefined) return []
@@ -38,7 +65,7 @@ export const framesOf = (
     .flatMap((place = '') => {
       const [, file, number] = /^(.+):(\d+)$/.exec(place) ?? []
       const source = file === undefined ? undefined : currentHost().readSource(module, file)
-      const statement = statementAt(source?.lines ?? [], Number(number))
+      const statement = statementAt(source?.lines ?? [], Number(number), isExplained)
       const { lines } = statement
       const isReadable = lines.length > 0 && lines.every(({ length }) => length <= LENGTH_MAX)
       if (source === undefined || !isReadable) return []

@@ -34,7 +34,7 @@ export const compareFailures = <Old extends NamedFailure, New extends NamedFailu
 export interface OwnFinding {
   readonly guarantee?: string
   readonly ending?: Pick<Ending, 'name'>
-  /** Its rule, stage and trouble, if a fixed run shows it. */
+  /** Its rule, stage and trouble, if a systematic run shows it. */
   readonly key?: string
   /** Whether only its ending counts. A documented or requested guarantee counts as a whole. */
   readonly byName: boolean

@@ -14,6 +14,7 @@ import type { Plan } from '../../engine/plan/plan.ts'
 import { parametersOf } from '../../engine/plan/resolve.ts'
 import { sharingWords } from '../../engine/plan/shared-process.ts'
 import { withShortTimes } from '../../engine/plan/time-words.ts'
+import { entryOf } from '../../engine/requests/context-requests.ts'
 import {
   decidingRequests,
   effectOf,
@@ -81,7 +82,8 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
   const asking =
     events.find(({ kind }) => kind === 'acquiring') ??
     facts.findLast(({ kind, atMs }) => kind === 'acquiring' && atMs <= (breach.atMs ?? Infinity))
-  const groups = decidingRequests(requests, ending, breach, isWait ? asking?.node : undefined)
+  const waiter = isWait ? asking?.node : undefined
+  const groups = decidingRequests(requests, ending, breach, waiter)
   const backend = findBackend(runner, plan)
   const deciding = groups.map(({ volley }) => volley[0])
   const ofServer = findServerHint({ target, plan, ending, backend, requests })
@@ -91,7 +93,9 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
   const cause = isPooled || ending.rule === 'server-clock' ? undefined : firstCause(suspect)
   const hint = isPooled
     ? ofServer
-    : (hintIn(algorithm, ending, deciding, suspect) ?? ofServer ?? ruleHint(suspect, breach))
+    : cause?.excludesHints
+      ? undefined
+      : (hintIn(algorithm, ending, deciding, suspect) ?? ofServer ?? ruleHint(suspect, breach))
   const { reentry = false } = givesOf(algorithm, parametersOf(algorithm, plan.parameters))
   const hints = (hint === undefined ? (cause?.repairs ?? []) : [hint]).map((one) =>
     reentry && one === HINTS.newValue ? UNTESTED_HINTS.newOuterValue : one,
@@ -101,6 +105,14 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
     hints.length > 0 &&
     !hints.some((one) => Object.values<string>(UNTESTED_HINTS).includes(one))
   const blamed = cause?.requests.filter(({ hold }) => hold === breach.hold || isWait)
+  // Whether a lock outlives its holder is decided by the request that takes it.
+  const entry =
+    ending.rule === 'dead-holder' && breach.stage === 'acquire' && !isRealCode(algorithm)
+      ? entryOf(log, suspect.past, breach.hold)
+      : []
+  const lines =
+    (blamed ?? (entry.length > 0 ? entry : undefined))?.map(({ line }) => line) ??
+    linesOfStage(runner, plan, breach, deciding)
   // That hint asks the reader to compare the renewal with this request.
   const take = hint === HINTS.moveExpiry ? suspect.takeOf() : undefined
   const added = [...(cause?.requests ?? []), ...(take ? [take] : [])]
@@ -125,7 +137,13 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
       }),
       frames: framesOf(
         algorithm,
-        blamed?.map(({ line }) => line) ?? linesOfStage(runner, plan, breach, deciding),
+        lines.some(Boolean)
+          ? lines
+          : deciding
+              .map(({ line }) => line)
+              .filter(Boolean)
+              .slice(-1),
+        { isExplained: cause !== undefined || isRealCode(algorithm) },
       ),
     },
     evidence: [
@@ -133,6 +151,7 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
       ...evidenceOf(log, withRequests(log, shown, added), breach, {
         events,
         isWait,
+        waiter,
         showsHolder: algorithm.realCode?.observed.holderBy !== 'told',
       }),
     ],

@@ -6,7 +6,7 @@ import type { GuaranteeName } from '#checkers'
 import type { TraceEvent } from '#sim'
 import { isDefect } from '../../engine/endings/endings.ts'
 import { HARMFUL } from '../../engine/endings/hold-readers.ts'
-import { given, omitted } from '../../engine/plan/defaults.ts'
+import { given, isSame, omitted } from '../../engine/plan/defaults.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { priceWarnings } from '../../engine/plan/priced-settings.ts'
 import { KIND_WORDS } from '../../engine/plan/run-kinds.ts'
@@ -25,10 +25,11 @@ import {
 } from '../shrink/cause.ts'
 import type { CauseAndHarm } from '../shrink/cause.ts'
 import { runForJobFacts } from '../shrink/necessary.ts'
-import { advise } from './advise.ts'
+import { advise, nameAdvice } from './advise.ts'
 import { assumedOf, withRemedy } from './answer.ts'
 import type { Answer, Explanation } from './answer.ts'
 import { diagnose } from '../diagnosis/diagnose.ts'
+import { observe } from '../diagnosis/observe-run.ts'
 import { confirmFailure, runForFailures } from '../diagnosis/hold-failures.ts'
 
 /** A run that has ended, or a saved trace. */
@@ -58,7 +59,7 @@ export interface AnswerOptions {
   /** What to look for: nothing, defects that change the exit code, or also cause and repair. */
   readonly effort?: 'none' | 'defects' | 'repair'
   /** The finding of a campaign that this run shows. Its repair is used as it is. */
-  readonly known?: Pick<Explanation, 'repair' | 'evidence'> | undefined
+  readonly known?: Omit<Explanation, 'guarantee'> | undefined
 }
 
 const HOLDS_MAX = 100
@@ -68,7 +69,7 @@ const FAULTS_MAX = 8
 const isQuickToDiagnose = ({ clients, rounds, faults, workload }: Plan): boolean =>
   clients * rounds <= HOLDS_MAX && (faults.length <= FAULTS_MAX || isScripted({ workload }))
 
-/** The guarantees that a defect of the lock violates with this plan. One that the store has made harmless counts only in a fixed run. */
+/** The guarantees that a defect of the lock violates with this plan. One that the store has made harmless counts only in a systematic run. */
 const findDefective = (runner: Runner, plan: Plan): readonly GuaranteeName[] =>
   runForFailures(runner, plan)
     .failures.filter(
@@ -78,7 +79,7 @@ const findDefective = (runner: Runner, plan: Plan): readonly GuaranteeName[] =>
     )
     .map(({ guarantee }) => guarantee)
 
-/** Whether only a defect would make the exit code 1, or a limit may hide that of a fixed run. */
+/** Whether only a defect would make the exit code 1, or a limit may hide that of a systematic run. */
 export const mayHideDefect = ({ broken, undocumented }: Outcome, plan: Plan): boolean =>
   isScripted(plan)
     ? broken.length + undocumented.length > 0
@@ -88,11 +89,19 @@ export const mayHideDefect = ({ broken, undocumented }: Outcome, plan: Plan): bo
 const explainFinding = (runner: Runner, plan: Plan, guarantee: GuaranteeName): Explanation => {
   const found = diagnose({ runner, guarantee }, plan)
   if (found === undefined) return withRemedy({ guarantee }, runner.algorithm)
+  const target = { runner, guarantee }
   const { ending } = found
+  const advised = advise(target, found.plan, ending, { isQuick: true })
+  if (advised.evidence === undefined || isSame(found.plan, plan))
+    return { guarantee, ending, ...advised }
+  // The steps must be those of this run, and not of the reduced one.
+  const own = observe(target, plan).ending
+  if (own?.name !== ending.name) return { guarantee, ending, repair: advised.repair }
   return {
     guarantee,
-    ending,
-    ...advise({ runner, guarantee }, found.plan, ending, { isQuick: true }),
+    ending: own,
+    repair: advised.repair,
+    ...given({ evidence: nameAdvice(target, plan, own).evidence }),
   }
 }
 
@@ -123,8 +132,13 @@ export const answerRun = (
   const { plan, setup, verdicts, algorithm, asked, explained = asked } = run
   const runner = algorithm && effort !== 'none' ? new Runner(algorithm) : undefined
   const quick = isQuickToDiagnose(plan) ? runner : undefined
-  const isSuspect = quick !== undefined && mayHideDefect(outcomeOf(setup.lock, run, asked), plan)
-  const defective = isSuspect ? findDefective(quick, plan) : run.defective
+  const isSuspect =
+    quick !== undefined &&
+    known?.ending === undefined &&
+    mayHideDefect(outcomeOf(setup.lock, run, asked), plan)
+  const ofFinding =
+    explained !== undefined && isDefect(known?.ending?.name) ? [explained] : undefined
+  const defective = isSuspect ? findDefective(quick, plan) : (ofFinding ?? run.defective)
   const outcome = outcomeOf(setup.lock, { ...run, defective }, asked)
   const main = mainViolation(outcome, explained ?? (isScripted(plan) ? defective?.[0] : undefined))
   const others = [...outcome.broken, ...outcome.undocumented].filter((one) => one !== main)
@@ -142,7 +156,10 @@ export const answerRun = (
     )
     const found = { guarantee, cause, sentence: causeSentence(cause) }
     if (isDeep && known?.repair)
-      return { ...found, repair: known.repair, ...given({ evidence: known.evidence }) }
+      return {
+        ...found,
+        ...given({ repair: known.repair, evidence: known.evidence, ending: known.ending }),
+      }
     const needsRepair = isDeep && quick !== undefined && outcome.broken.length > 0
     if (!needsRepair) return found
     const full = { ...found, ...explainFinding(quick, plan, guarantee) }

@@ -30,17 +30,24 @@ const renewalHint = (requests: readonly TracedRequest[], { rule, way, breach }: 
   return effect === 'none' ? HINTS.moveExpiry : undefined
 }
 
-/** What the answer to an advisory unlock shows, if the lock stays. */
+/** What the answer to the release of an advisory or named lock shows, if the lock stays. */
 const unlockHint = (requests: readonly TracedRequest[], { rule }: Ending) => {
-  const unlock = requests.findLast(({ body }) => /advisory.unlock/i.test(quotedText(body)))
-  const [answer] = /^(?:t|f|true|false)$/.exec(unlock?.reply ?? '') ?? []
+  const unlock = requests.findLast(({ body }) =>
+    /advisory.unlock|^release lock /i.test(quotedText(body)),
+  )
+  const [answer] = /^(?:t|f|true|false|1)$/.exec(unlock?.reply ?? '') ?? []
   if (rule !== 'release-frees' || answer === undefined) return undefined
-  return answer.startsWith('t') ? HINTS.unlockAsOften : HINTS.unlockThere
+  return /^[t1]/.test(answer) ? HINTS.unlockAsOften : HINTS.unlockThere
 }
 
 /** What a lock with a lease lacks if a request has taken it without an expiry. */
-const expiryHint = (requests: readonly TracedRequest[], { way }: Ending) =>
+const expiryHint = (requests: readonly TracedRequest[], { way }: Ending, { past }: SuspectHold) =>
   way === 'outlives-lease' &&
+  // If a waiting client reads the key, its value may be the expiry.
+  !past.some(
+    ({ verb, stage, before, hold }) =>
+      verb === 'GET' && stage === 'acquire' && (before?.hold ?? hold) !== hold,
+  ) &&
   requests.some((one) => effectOf(one) === 'takes' && one.after?.untilMs === Infinity)
     ? HINTS.expireAtOnce
     : undefined
@@ -142,7 +149,7 @@ export const hintIn = (
     finallyHint(requests, ending) ??
     (flaw !== undefined && flaw.rule === ending.rule ? flawHint(suspect, flaw) : undefined) ??
     renewalHint(requests, ending) ??
-    expiryHint(requests, ending) ??
+    expiryHint(requests, ending, suspect) ??
     poolHint(suspect, ending)
   )
 }

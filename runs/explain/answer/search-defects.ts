@@ -1,4 +1,4 @@
-/** The defects of a lock in the fixed runs and some drawn plans, to see whether another setting really repairs it. */
+/** The defects of a lock in the systematic runs and some drawn plans, to see whether another setting really repairs it. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import { SimulationError } from '#sim'

@@ -3,8 +3,10 @@
 import type { AnyFaultPlan } from '#sim'
 import type { Ending } from '../../engine/endings/endings.ts'
 import { isDelay } from '../../engine/endings/hindrances.ts'
+import { RULES } from '../../engine/endings/rules/index.ts'
 import { isClient } from '../../engine/plan/lock-setup.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
+import { dueOnce } from '../../engine/workloads/scheduler/due-once.ts'
 
 /** Few kinds, because a harmless further request turns a late request into a pause before it. */
 const troubleOfFault = (fault: AnyFaultPlan): string => {
@@ -25,7 +27,7 @@ const troubleOf = ({ faults, clocks, workload }: Plan): string => {
 /** The budget decides which faults lead a deeper run to a defect, so they are not part of its key. */
 const DEEPER = 'deeper run'
 
-/** The key of a defect in a fixed run: `hands-off, release, delay`. */
+/** The key of a defect in a systematic run: `hands-off, release, delay`. */
 export const defectKeyOf = ({ rule, breach }: Ending, plan: Plan, rank = 0): string =>
   [rule, breach?.stage, rank > 0 ? DEEPER : troubleOf(plan)].join(', ')
 
@@ -35,3 +37,7 @@ export const isCovered = (key: string, known: readonly string[]): boolean => {
   if (key.endsWith(DEEPER)) return known.some((one) => one.startsWith(place))
   return known.includes(key) || known.includes(`${place}${NO_FAULT}`)
 }
+
+/** What the rule of a key demands, in words. */
+export const demandOfKey = (key: string): string =>
+  [...RULES, dueOnce].find(({ name }) => key.startsWith(`${name},`))?.demand ?? key

@@ -17,8 +17,6 @@ export interface Explainer {
   readonly needsDiagnosis: (seen: EndingName | undefined) => boolean
   /** What tells a defect in a systematic run from others, also in another version of the code. */
   readonly keyOf: (guarantee: GuaranteeName, ending: Ending, plan: Plan, rank?: number) => string
-  /** Removes from the plan of a deeper systematic run what plays no part in its failure. */
-  readonly trim: (target: CheckTarget, plan: Plan, seen: Ending) => Plan
 }
 
 /** The plan without the clocks, faults and settings that it does not need to fail. */

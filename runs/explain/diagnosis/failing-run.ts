@@ -22,9 +22,9 @@ export interface FailingRun {
   readonly diagnosis?: Diagnosis | undefined
   /** For a random run: its number in the campaign, counted from 0. */
   readonly run?: number
-  /** For a fixed run beyond the first level: its rank in the search. */
+  /** For a systematic run beyond the first level: its rank in the search. */
   readonly rank?: number
-  /** For a defect in a fixed run: its rule, stage and trouble. */
+  /** For a defect in a systematic run: its rule, stage and trouble. */
   readonly key?: string
   /** Whether it did no harm, so that it counts only if it is a defect. */
   readonly isDefectOnly?: boolean

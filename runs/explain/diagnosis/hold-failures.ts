@@ -1,7 +1,8 @@
 /** The failures that make the answer on a lock: which guarantees show them, and which of many failing runs get a certain name. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import type { GuaranteeName } from '#checkers'
+import type { AskedGuarantee, GuaranteeName } from '#checkers'
+import { isAsked, membersOf } from '#checkers'
 import type { FactEvent } from '#sim'
 import { explainedBy, HARMFUL } from '../../engine/endings/hold-readers.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
@@ -17,17 +18,17 @@ import { endingOf } from './how-it-ended.ts'
 import { announceFailure } from './announce.ts'
 import type { FailingRun } from './failing-run.ts'
 
-/** Guarantees whose violation does no harm by itself. In a fixed run they show a broken rule. */
+/** Guarantees whose violation does no harm by itself. In a systematic run they show a broken rule. */
 const TELLING: readonly GuaranteeName[] = ['exclusion/belief', 'fencing', 'exclusion/validity']
 
 /** The guarantees to read endings from: the one that was asked for, or else those that can show harm or a defect. */
 export const answeringGuarantees = (
   algorithm: AnyAlgorithm,
-  asked?: GuaranteeName,
+  asked?: AskedGuarantee,
   plan?: Plan,
 ): readonly GuaranteeName[] => {
   if (workloadOf(algorithm).failures === undefined) return []
-  if (asked !== undefined) return [asked]
+  if (asked !== undefined) return membersOf(asked)
   return [...HARMFUL, ...(plan !== undefined && isScripted(plan) ? TELLING : TELLING.slice(0, 1))]
 }
 
@@ -55,12 +56,12 @@ export const failuresIn = (
   runner: Runner,
   result: RunResult,
   facts: readonly FactEvent[],
-  asked?: GuaranteeName,
+  asked?: AskedGuarantee,
 ): readonly FailingRun[] => {
   const { algorithm, plan, landed } = result
   if (isUnrecoverable(plan, landed)) return []
   return answeringGuarantees(algorithm, asked, plan).flatMap((guarantee) => {
-    const isHarmful = guarantee === asked || HARMFUL.includes(guarantee)
+    const isHarmful = isAsked(guarantee, asked) || HARMFUL.includes(guarantee)
     if (!isHarmful && !countsHarmless(runner, result)) return []
     const ending = endingOf(runner, result, facts, guarantee)?.name
     if (ending === undefined || !(isHarmful || isDefect(ending))) return []
@@ -73,7 +74,7 @@ export const failuresIn = (
  *
  * @throws SimulationError if the lock's own code fails
  */
-export const runForFailures = (runner: Runner, plan: Plan, asked?: GuaranteeName) => {
+export const runForFailures = (runner: Runner, plan: Plan, asked?: AskedGuarantee) => {
   const checkers = answeringCheckers(runner.algorithm, asked, plan)
   const { result, facts } = runner.run(plan, 'facts', { checkers })
   return { failures: failuresIn(runner, result, facts, asked), events: result.events }

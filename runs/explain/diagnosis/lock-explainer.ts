@@ -27,7 +27,6 @@ import {
   withDurableServers,
   withKeepalive,
 } from '../../plans/systematic/sturdier-plans.ts'
-import { withoutIdleJobs } from '../shrink/idle-jobs.ts'
 import type { Fails } from '../shrink/shrink-plan.ts'
 import { withLengths } from '../shrink/simpler-faults.ts'
 import { defectKeyOf } from './defect-keys.ts'
@@ -258,5 +257,4 @@ export const lockExplainer: Explainer = {
   // A limit is confirmed when its plan is shrunk.
   needsDiagnosis: isDefect,
   keyOf: (_guarantee, ending, plan, rank) => defectKeyOf(ending, plan, rank),
-  trim: (target, plan, seen) => withoutIdleJobs(plan, endsLike(target, seen)),
 }

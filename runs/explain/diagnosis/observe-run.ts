@@ -47,11 +47,17 @@ export const observe = ({ runner, guarantee, ...options }: CheckTarget, plan: Pl
   }
 }
 
-/** Whether a plan violates the guarantee with the same defect, or with the same way to a limit, so that a pause stays a pause. */
+/** Whether a plan violates the guarantee with the same defect, or with the same way to a limit, so that a pause stays a pause. With `keepsRule`, it must also break the same rule in the same stage. */
 export const endsLike =
-  (target: CheckTarget, { name, way, forgetsUnknown }: Ending): Fails =>
+  (
+    target: CheckTarget,
+    { name, way, rule, breach, forgetsUnknown }: Ending,
+    { keepsRule = false } = {},
+  ): Fails =>
   (plan) => {
     const { ending } = observe(target, plan)
     if (ending?.forgetsUnknown !== forgetsUnknown) return false
+    if (keepsRule && (ending?.rule !== rule || ending?.breach?.stage !== breach?.stage))
+      return false
     return isDefect(name) ? ending?.name === name : ending?.way === way
   }

@@ -28,5 +28,4 @@ export const operationExplainer: Explainer = {
   diagnose,
   needsDiagnosis: () => true,
   keyOf: (guarantee, { name }) => `${guarantee}, ${name}`,
-  trim: (_target, plan) => plan,
 }

@@ -1,12 +1,14 @@
 /** Shrinks a failing plan while its hold ends in the same way. */
 
-import { shrink } from '../shrink/shrink-plan.ts'
+import { isRealCode } from '#algorithms'
+import { removeNeedless, shrink } from '../shrink/shrink-plan.ts'
 import type { Fails, ShrinkOptions, Shrunk } from '../shrink/shrink-plan.ts'
 import { diagnose } from './diagnose.ts'
 import { endsLike } from './observe-run.ts'
 import type { CheckTarget } from './observe-run.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
+import { isScripted } from '../../engine/plan/work.ts'
 import type { Diagnosis } from './failing-run.ts'
 
 /** A smallest plan, and how its hold ends. */
@@ -21,9 +23,11 @@ export const shrinkEnding = (
   isAllowed: Fails,
   options: ShrinkOptions,
 ): ShrunkEnding => {
-  const looksSame = endsLike(target, looksLike)
+  const looksSame = endsLike(target, looksLike, { keepsRule: isScripted(plan) })
+  // Real code is slow, and the times of a systematic run are already chosen for the failure.
+  const reduce = isScripted(plan) && isRealCode(target.runner.algorithm) ? removeNeedless : shrink
   const shrunkWhile = (fails: Fails): Shrunk =>
-    shrink(target.runner, plan, (one) => isAllowed(one) && fails(one), options)
+    reduce(target.runner, plan, (one) => isAllowed(one) && fails(one), options)
   const shrunk = shrunkWhile(looksSame)
   // No time was left, and the plan has its name already.
   if (shrunk.tries === 0 && !shrunk.minimal) return { ending, plan, minimal: false }

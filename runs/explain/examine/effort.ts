@@ -1,4 +1,4 @@
-/** The range of `effort`: how many times the usual budget the deeper fixed runs get. */
+/** The range of `effort`: how many times the usual budget the deeper systematic runs get. */
 
 import { InputError } from '../../engine/plan/errors.ts'
 

@@ -1,4 +1,4 @@
-/** The fixed runs of a lock, a scheduler or a queue. Browsers load them without those of operations. */
+/** The systematic runs of a lock, a scheduler or a queue. Browsers load them without those of operations. */
 
 import { isRealCode } from '#algorithms'
 import { given } from '../../engine/plan/defaults.ts'

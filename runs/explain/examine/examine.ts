@@ -1,4 +1,4 @@
-/** The examination: the search of a workload for defects and limits, in fixed runs that no seed changes. */
+/** The examination: the search of a workload for defects and limits, in systematic runs that no seed changes. */
 
 import { isOperation } from '#algorithms'
 import type { Runner } from '../../engine/runner/runner.ts'

@@ -1,8 +1,8 @@
 /** The request and the result of an examination, as plain data. */
 
 import * as v from 'valibot'
-import type { GuaranteeName } from '#checkers'
-import { isDefect } from '../../engine/endings/endings.ts'
+import type { AskedGuarantee } from '#checkers'
+import { HOLD_STAGES, isDefect } from '../../engine/endings/endings.ts'
 import type { EndingName } from '../../engine/endings/endings.ts'
 import type { JobError } from '../../engine/requests/job-errors.ts'
 import { isCovered } from '../diagnosis/defect-keys.ts'
@@ -14,7 +14,7 @@ import type { FailingRun } from '../diagnosis/failing-run.ts'
 /** The request for an examination. It does not depend on a seed. */
 export interface ExamineOptions extends PlanOptions {
   /** The only guarantee to check. */
-  readonly guarantee?: GuaranteeName | undefined
+  readonly guarantee?: AskedGuarantee | undefined
   /** How many times the usual budget the runs beyond the first level get. */
   readonly effort?: number | undefined
   /** The rank up to which a record or another version was searched. This search goes at least as far. */
@@ -68,10 +68,14 @@ export interface SweepSummary {
 
 /** How far an examination got, and what it has measured. */
 export interface ExaminationSummary {
-  /** The number of fixed runs; 0 for a commit protocol. */
+  /** The number of systematic runs; 0 for a commit protocol. */
   readonly runs: number
   /** Those that reached their limit of events. */
   readonly cutOff: number
+  /** For each guarantee that they check, the runs in which it held, and those in which it was violated. */
+  readonly verdicts?: Readonly<Record<string, Readonly<Record<'held' | 'violated', number>>>>
+  /** By kind, the faults that took effect in them. */
+  readonly tookEffect?: Readonly<Record<string, number>>
   readonly profile?: LockProfile | undefined
   /** Where the lock is kept, in words. */
   readonly place?: string | undefined
@@ -94,17 +98,32 @@ export interface Examined extends ExaminationSummary {
   readonly unfinished?: readonly EndingName[]
 }
 
-/** Raised when the fixed runs or the rules can find more, so that an older record stays valid. */
+/** Raised when the systematic runs or the rules can find more, so that an older record stays valid. */
 export const EXAMINATION_EDITION = 5
 
 export const NOT_EXAMINED: Examined = { runs: 0, cutOff: 0, defects: [], limits: [] }
+
+const countFaults = ({ plan }: FailingRun): number =>
+  plan.faults.length + Object.keys(plan.clocks).length
+
+const stageOf = ({ diagnosis }: FailingRun): number =>
+  HOLD_STAGES.indexOf(diagnosis?.ending.breach?.stage ?? 'acquire')
+
+/**
+ * Every command takes the first run of a defect in this order, so that all show the same one. With as many faults, the earlier stage comes
+ * first: after a wrong acquire, even a correct release removes the lock of another client.
+ */
+export const simplestFirst = (failures: readonly FailingRun[]): readonly FailingRun[] =>
+  failures.toSorted(
+    (one, other) => countFaults(one) - countFaults(other) || stageOf(one) - stageOf(other),
+  )
 
 /** The defects that a lock with these keys lacks, one for each rule and stage. */
 export const defectsBeyond = (
   { defects }: Examined,
   known: readonly string[],
 ): readonly FailingRun[] => {
-  const added = defects.filter(({ key = '' }) => !isCovered(key, known))
+  const added = simplestFirst(defects).filter(({ key = '' }) => !isCovered(key, known))
   const placeOf = ({ key = '' }: FailingRun): string => key.split(',', 2).join()
   return added.filter((one) => added.find((other) => placeOf(other) === placeOf(one)) === one)
 }
@@ -122,4 +141,4 @@ export const defectsOnlyIn = (one: Examined, other: Examined): readonly FailingR
 export const keysOf = ({ defects }: Pick<Examined, 'defects'>): readonly string[] =>
   defects.flatMap(({ key }) => key ?? []).sort()
 
-export const ENDED_EARLY = 'not all fixed runs were made'
+export const ENDED_EARLY = 'not all systematic runs were made'

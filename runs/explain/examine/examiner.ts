@@ -68,6 +68,8 @@ export class Examiner implements RunExaminer {
   readonly quietRuns: QuietRuns | undefined
   private readonly counts = { runs: 0, cutOff: 0, depth: 0, spent: 0 }
   private readonly missed = { unprobed: new Set<EndingName>(), unfinished: new Set<EndingName>() }
+  private readonly verdicts: Record<string, Record<'held' | 'violated', number>> = {}
+  private readonly tookEffect: Record<string, number> = {}
   private readonly lookalikes = new Map<string, number>()
   private readonly caveats = new Map<string, string>()
   private whyIncomplete: string | undefined
@@ -149,7 +151,7 @@ export class Examiner implements RunExaminer {
       return work()
     } catch (error) {
       if (!(error instanceof SimulationError)) throw error
-      this.whyIncomplete ??= `its own code failed in a fixed run: ${error.message}`
+      this.whyIncomplete ??= `its own code failed in a systematic run: ${error.message}`
       return undefined
     }
   }
@@ -179,6 +181,8 @@ export class Examiner implements RunExaminer {
     return {
       runs: counts.runs,
       cutOff: counts.cutOff,
+      verdicts: this.verdicts,
+      tookEffect: this.tookEffect,
       defects: kept.filter(({ ending }) => isDefect(ending)),
       limits: kept.filter(({ ending }) => !isDefect(ending)),
       unprobed: open(missed.unprobed),
@@ -248,14 +252,39 @@ export class Examiner implements RunExaminer {
     ]
     const isViolated = done.result.verdicts.some(({ verdict }) => verdict === 'violated')
     if (isLeaf) this.quietRuns?.note(run.plan, !hasNews && !isViolated && all.length === 0)
-    return all
-      .filter(
-        ({ failure }) =>
-          only === undefined ||
-          (isLiveness(failure.guarantee) || isMiss(failure.ending)) === (only === 'liveness'),
-      )
+    const sought = all.filter(
+      ({ failure }) =>
+        only === undefined ||
+        (isLiveness(failure.guarantee) || isMiss(failure.ending)) === (only === 'liveness'),
+    )
+    this.addCoverage(
+      done.result,
+      only,
+      sought.map(({ failure }) => failure.guarantee),
+    )
+    return sought
       .map((one) => this.confirm({ ...one.failure, ...(rank > 0 && { rank }) }, one.done))
       .includes(true)
+  }
+
+  /** A run that looks for `only` one kind of harm may provoke the other, and its bound on waits may be shorter than the usual one. */
+  private addCoverage(
+    { plan, landed, verdicts }: RunResult,
+    only: FixedRun['only'],
+    failed: readonly string[],
+  ): void {
+    const kinds = [
+      ...landed.flatMap((index) => plan.faults[index]?.kind ?? []),
+      ...(Object.keys(plan.clocks).length > 0 ? ['clock'] : []),
+    ]
+    for (const kind of kinds) this.tookEffect[kind] = (this.tookEffect[kind] ?? 0) + 1
+    for (const { guarantee, verdict } of verdicts) {
+      const counts = (this.verdicts[guarantee] ??= { held: 0, violated: 0 })
+      if (failed.includes(guarantee)) counts.violated++
+      else if (verdict === 'held') counts.held++
+      else if (verdict === 'violated' && only !== 'liveness' && !isLiveness(guarantee))
+        counts.violated++
+    }
   }
 
   /** Repeats a run with a new caveat, because only a full trace has its line. */

@@ -96,8 +96,12 @@ export interface CauseAndHarm {
   /** What went wrong before, such as each fault; empty if nothing did. */
   readonly wrong: readonly string[]
   readonly harm: string
+  /** The faults that it names or needs, by their index in the plan. */
+  readonly faults: readonly number[]
   /** Set if faults took effect that the violation does not need. Its story still shows them. */
   readonly hasNeedlessFaults?: true
+  /** Set if it needs neither a fault nor a wrong clock. */
+  readonly isCalm?: true
   /** Set if fencing has kept the data safe. */
   readonly isFenced?: true
 }
@@ -173,6 +177,7 @@ const clausesOf = (
     ),
   ],
   harm: harmOf(verdict),
+  faults: faults.map((fault) => plan.faults.indexOf(fault)),
 })
 
 /** Names the outcome instead of the broken guarantee, if fencing has kept the data safe. */
@@ -310,8 +315,12 @@ export const causeAndHarmOf = (
     facts,
     briefFaultWords,
   )
-  const cause: CauseAndHarm =
-    faults.length < landed.length ? { ...clauses, hasNeedlessFaults: true } : clauses
+  const cause: CauseAndHarm = {
+    ...clauses,
+    ...(needed && { faults: faults.map((fault) => plan.faults.indexOf(fault)) }),
+    ...(faults.length + Object.keys(plan.clocks).length === 0 && { isCalm: true }),
+    ...(faults.length < landed.length && { hasNeedlessFaults: true }),
+  }
   const fenced = withFencing(cause, verdict, run.verdicts)
   return withSharing(fenced, plan, algorithm, run.setup.lock.kind)
 }

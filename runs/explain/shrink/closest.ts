@@ -3,6 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { isOperation } from '#algorithms'
 import type { Verdict } from '#checkers'
+import { membersOf } from '#checkers'
 import { SimulationError } from '#sim'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { weigh } from '../../engine/run/outcome.ts'
@@ -117,12 +118,13 @@ const nearestOfAll = (
 export const closestHeld = (
   algorithm: AnyAlgorithm,
   plan: Plan,
-  guarantee: string,
+  asked: string,
 ): Closest | undefined => {
   const violated = verdictsOf(algorithm, plan)
     .filter(({ verdict }) => verdict === 'violated')
     .map((verdict) => verdict.guarantee)
-  if (!violated.includes(guarantee)) return undefined
+  const guarantee = membersOf(asked).find((one) => violated.includes(one))
+  if (guarantee === undefined) return undefined
   const grade = graderFor(algorithm, plan, guarantee, violated)
   for (const worst of [GRADES.allHeld, GRADES.held, GRADES.untested]) {
     const isGood = (changed: Changed): boolean => grade(changed.plan) <= worst

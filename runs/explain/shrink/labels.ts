@@ -1,7 +1,8 @@
 /** Equivalent plans that are easier to read: lower names, rounder seeds, no labels. */
 
-import { omitted } from '../../engine/plan/defaults.ts'
+import { DEFAULTS, isSame, omitted } from '../../engine/plan/defaults.ts'
 import { groupsOf } from '../../engine/plan/lock-setup.ts'
+import { isScripted } from '../../engine/plan/work.ts'
 import { renamed, swapping } from './node-names.ts'
 import type { Reduction } from './reduction.ts'
 import { clientIndexesOf, withClientsAt } from './starts.ts'
@@ -14,7 +15,7 @@ export const lowerNames: Reduction = function* (plan, { algorithm }) {
   const clients = Math.min(plan.clients, NAMES_MAX)
   for (let other = 1; other < clients; other++) {
     for (let one = 0; one < other; one++)
-      yield withClientsAt(plan, algorithm, clientIndexesOf(plan).with(one, other).with(other, one))
+      yield withClientsAt(plan, clientIndexesOf(plan).with(one, other).with(other, one))
   }
   for (const { nodes } of groupsOf(algorithm, plan.servers)) {
     const few = nodes.slice(0, NAMES_MAX)
@@ -36,6 +37,18 @@ export const underOtherSeeds = (part: Reduction): Reduction =>
       if (seed === plan.seed) continue
       for (const weaker of part(plan, algorithm)) yield { ...weaker, seed }
     }
+  }
+
+/**
+ * The same steps on the usual network, with each round seed. A systematic run has a fixed latency, and needs short delays to arrange
+ * what differing latencies bring about by themselves, such as a split vote.
+ */
+export const underUsualLatency = (part: Reduction): Reduction =>
+  function* (plan, runner) {
+    const { latencyMs } = DEFAULTS.network
+    if (!isScripted(plan) || isSame(plan.network.latencyMs, latencyMs)) return
+    for (const seed of ROUND_SEEDS)
+      yield* part({ ...plan, seed, network: { ...plan.network, latencyMs } }, runner)
   }
 
 /** A rounder seed, with everything else unchanged. */

@@ -12,7 +12,7 @@ import { simplerNumbers } from './simpler-numbers.ts'
 import { without } from './reduction.ts'
 import type { Reduction } from './reduction.ts'
 import { momentsSpelledOut } from './simpler-moments.ts'
-import { clientIndexesOf, withClientsAt } from './starts.ts'
+import { clientIndexesOf, withClientsAt, withScripts } from './starts.ts'
 
 /** Fewer faults: none, half of them, one less. */
 export const fewerFaults: Reduction = function* (plan) {
@@ -40,20 +40,26 @@ const namedFirst = (plan: Plan): readonly number[] => {
 
 /** Fewer clients: only a few, or one less, without the faults that affect it or are aimed at it. */
 export const fewerClients: Reduction = function* (plan, runner) {
-  const { algorithm } = runner
   const { clients } = plan
   if (clients > CLIENTS_FEW) {
     for (const fewer of simplerNumbers(clients, { least: 1 }))
-      yield withClientsAt(plan, algorithm, namedFirst(plan).slice(0, fewer))
+      yield withClientsAt(plan, namedFirst(plan).slice(0, fewer))
   }
   if (clients === 1) return
   // From the last one on, so that the others keep their names and their random choices.
   for (let index = clients - 1; index >= Math.max(0, clients - CLIENTS_FEW * 2); index--) {
     const others = without(clientIndexesOf(plan), index)
-    yield withClientsAt(plan, algorithm, others)
+    yield withClientsAt(plan, others)
     const spelledOut = momentsSpelledOut(plan, runner, `client-${index + 1}`)
-    if (spelledOut !== undefined) yield withClientsAt(spelledOut, algorithm, others)
+    if (spelledOut !== undefined) yield withClientsAt(spelledOut, others)
   }
+}
+
+/** A client with a script does one job less. The others keep their times, so that the faults still hit. */
+export const fewerJobs: Reduction = function* (plan) {
+  const { scripts = [] } = plan.workload
+  for (const [client, jobs] of [...scripts.entries()].toReversed())
+    if (jobs.length > 1) yield withScripts(plan, scripts.with(client, jobs.slice(0, -1)))
 }
 
 export const fewerRounds: Reduction = function* (plan) {

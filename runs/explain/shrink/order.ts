@@ -108,8 +108,10 @@ const RANKS: readonly Rank[] = [
     ]
   },
   (plan, algorithm) => {
-    const turns = scriptsToShrink(plan, algorithm)?.flat()
-    const timed = turns?.filter(({ atMs }) => atMs !== undefined)
+    const turns = plan.workload.scripts?.flat()
+    const timed = scriptsToShrink(plan, algorithm)
+      ?.flat()
+      .filter(({ atMs }) => atMs !== undefined)
     return [turns === undefined ? 0 : 1 + turns.length, timed?.length ?? 0, countUnusual(plan)]
   },
   ({ faults: planned, clocks }) => [

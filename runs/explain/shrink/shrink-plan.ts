@@ -1,5 +1,6 @@
 /** Shrinking: reduces a plan that fails to a smallest one that still fails. */
 
+import { membersOf } from '#checkers'
 import { SimulationError } from '#sim'
 import type { Plan } from '../../engine/plan/plan.ts'
 import type { RunOptions, RunResult } from '../../engine/run/run-plan.ts'
@@ -8,7 +9,7 @@ import type { Runner } from '../../engine/runner/runner.ts'
 import { checkersFor } from '../../engine/workloads/index.ts'
 import type { Reduction } from './reduction.ts'
 import { isUnrecoverable } from './unrecoverable.ts'
-import { roughWeakenings, weakenings, weakeningsByPart } from './weaken.ts'
+import { removals, roughWeakenings, weakenings, weakeningsByPart } from './weaken.ts'
 
 /** Whether a plan still fails. Any condition can be used: a violated guarantee, or a function of the user. */
 export type Fails = (plan: Plan) => boolean
@@ -49,8 +50,8 @@ export const breaks = (
   failsWhere(
     runner,
     ({ verdicts, plan, landed }) =>
-      verdicts[0]?.verdict === 'violated' && !isUnrecoverable(plan, landed),
-    { ...options, checkers: checkersFor(runner.algorithm, guarantee) },
+      verdicts.some(({ verdict }) => verdict === 'violated') && !isUnrecoverable(plan, landed),
+    { ...options, checkers: checkersFor(runner.algorithm, ...membersOf(guarantee)) },
   )
 
 /** The limits of shrinking. */
@@ -134,6 +135,18 @@ export const shrink = (
   const shrunk = weakenBy(weakeningsByPart, runner, plan, fails, options)
   return { ...shrunk, weaker: weakerThan(shrunk.plan, runner, options.keep ?? []) }
 }
+
+/** Only removes faults, clients and jobs. Amounts and times stay, so the result is not 1-minimal. */
+export const removeNeedless = (
+  runner: Runner,
+  plan: Plan,
+  fails: Fails,
+  options: ShrinkOptions = {},
+): Shrunk => ({
+  ...weakenBy(removals, runner, plan, fails, options),
+  minimal: false,
+  weaker: 0,
+})
 
 /** Takes only the largest steps, in about a tenth of the tries. The result has one cause, but odd times and names. */
 export const shrinkRoughly = (

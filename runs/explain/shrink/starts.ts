@@ -24,7 +24,7 @@ export const withStarts = (plan: Plan, starts: readonly number[]): Plan => ({
   workload: { ...plan.workload, startMs: trimmedStarts(starts) },
 })
 
-/** The scripts that shrinking may change. */
+/** The scripts whose times shrinking may change. Those of a lock are aimed at its requests. */
 export const scriptsToShrink = ({ workload }: Plan, algorithm: AnyAlgorithm) =>
   isOperation(algorithm) ? workload.scripts : undefined
 
@@ -33,12 +33,8 @@ export const withScripts = (plan: Plan, scripts: ScriptTurn[][] | undefined): Pl
   scripts === undefined ? plan : { ...plan, workload: { ...plan.workload, scripts } }
 
 /** The plan with only the clients at these indexes, which are numbered in this order. Faults of the others are left out. */
-export const withClientsAt = (
-  plan: Plan,
-  algorithm: AnyAlgorithm,
-  indexes: readonly number[],
-): Plan => {
-  const scripts = scriptsToShrink(plan, algorithm)
+export const withClientsAt = (plan: Plan, indexes: readonly number[]): Plan => {
+  const { scripts } = plan.workload
   const scriptOf = (index: number) =>
     scripts?.[index] ?? Array.from({ length: plan.rounds }, () => ({}))
   const starts = indexes.map((index) => startOf(plan.workload.startMs, index))

@@ -10,8 +10,8 @@ import { leavesNobody } from './unrecoverable.ts'
 import { calmerKinds, fewerFields, smallerAmounts, smallerGroups } from './simpler-faults.ts'
 import { evenerWork } from './even-work.ts'
 import { hastensRival, plainerScripts, shorterWithRivals } from './job-reductions.ts'
-import { lowerNames, noLabels, rounderSeed, underOtherSeeds } from './labels.ts'
-import { fewerClients, fewerFaults, fewerRounds, fewerServers } from './members.ts'
+import { lowerNames, noLabels, rounderSeed, underOtherSeeds, underUsualLatency } from './labels.ts'
+import { fewerClients, fewerFaults, fewerJobs, fewerRounds, fewerServers } from './members.ts'
 import { simplerMoments } from './simpler-moments.ts'
 import { simplerThan } from './order.ts'
 import type { Reduction } from './reduction.ts'
@@ -35,12 +35,20 @@ const roughParts: readonly Reduction[] = [
   fewerFaults,
   fewerClients,
   fewerRounds,
+  fewerJobs,
   plainerScripts,
   evenerWork,
   fewerServers,
   noLabels,
   exacterClocks,
   fewerSettings,
+]
+
+/** Fewer faults and clients, if another timing makes up for them. */
+const byChance: readonly Reduction[] = [
+  underOtherSeeds(fewerFaults),
+  underOtherSeeds(fewerClients),
+  underUsualLatency(fewerFaults),
 ]
 
 /** All parts of a plan that can be weakened, the largest steps first. */
@@ -59,8 +67,7 @@ const parts: readonly Reduction[] = [
   simplerMoments,
   smallerAmounts,
   withUsualTimes(usualBudget),
-  underOtherSeeds(fewerFaults),
-  underOtherSeeds(fewerClients),
+  ...byChance,
   underOtherSeeds(fewerRounds),
   underOtherSeeds(fewerServers),
   underOtherSeeds(lowerNames),
@@ -73,24 +80,30 @@ const keepsSettings = (weaker: Plan, { workload }: Plan, algorithm: AnyAlgorithm
   !(settingsIn(workload) && workloadOf(algorithm).settings)
 
 /** These reductions, without plans that are not simpler than the original. So repeated weakening ends. */
-export const weakeningsByPart: readonly Reduction[] = parts.map(
-  (part) =>
-    function* (plan, runner) {
-      const { algorithm } = runner
-      const isSimpler = simplerThan(plan, algorithm)
-      for (const weaker of part(plan, runner)) {
-        if (
-          isSimpler(weaker) &&
-          !leavesNobody(weaker, plan) &&
-          keepsSettings(weaker, plan, algorithm)
-        )
-          yield weaker
-      }
-    },
-)
+const onlySimpler = (reductions: readonly Reduction[]): readonly Reduction[] =>
+  reductions.map(
+    (part) =>
+      function* (plan, runner) {
+        const { algorithm } = runner
+        const isSimpler = simplerThan(plan, algorithm)
+        for (const weaker of part(plan, runner)) {
+          if (
+            isSimpler(weaker) &&
+            !leavesNobody(weaker, plan) &&
+            keepsSettings(weaker, plan, algorithm)
+          )
+            yield weaker
+        }
+      },
+  )
+
+export const weakeningsByPart = onlySimpler(parts)
 
 /** The first of them, which remove faults, clients, rounds, servers and settings. */
-export const roughWeakenings = weakeningsByPart.slice(0, roughParts.length)
+export const roughWeakenings = onlySimpler(roughParts)
+
+/** Those that remove a fault, a client or a job, and change no times. */
+export const removals = onlySimpler([fewerFaults, fewerClients, fewerJobs, ...byChance])
 
 /** The weaker plans of all parts, one part after the other. */
 export function* weakenings(plan: Plan, runner: Runner): Generator<Plan, void, void> {

@@ -57,7 +57,7 @@ const lastRowOf = (
   return next < 0 ? rows.length : next
 }
 
-/** The end of the grant that let a second client in, the row in which its holder had got it, and the fault that ended it. */
+/** The end of the grant that let a second client in, the row in which its holder had got it, and the fault that ended it. If no grant has ended, both grants. */
 const causeRows = (
   rows: readonly Row[],
   { guarantee, nodes }: Clash,
@@ -91,7 +91,7 @@ const causeRows = (
     ({ kind, actor }, at) => at > pause && at < last && kind === 'resumed' && actor === client,
   )
   return end < 0
-    ? []
+    ? nodes.map((node) => grantOf(node, last + 1))
     : [
         grant,
         harm,
@@ -201,37 +201,36 @@ const rankIn = ({ setup, rows }: Story, clash: Clash | undefined): Rank => {
   return rankOf(rows, isWait ? (clashingRows(rows, clash).at(-1) ?? rows.length) : undefined)
 }
 
-/** How many rows lead to the violation of a lock, with those that readers could infer. */
-export const countOfCauseRows = (story: Story, guarantee: string | undefined): number => {
-  const clash = story.clashes.find((one) => one.guarantee === guarantee)
-  if (clash === undefined || storyStyleOf(story.setup).rankOf !== undefined) return 0
-  return story.rows.map(rankIn(story, clash)).filter((rank = Infinity) => rank <= INFERABLE).length
-}
-
 /** So many rows leave room for the rest of a report on one screen. */
 const ROWS_MAX = 12
 
+/** The rank of a row that the headline of a report mentions. */
+const NAMED = -1
+
 /**
  * The same story with at most `rowsMax` rows: those that explain how this guarantee was violated, or the first clash if left out. Every
- * clashing event is among them, however many there are, and so are their cause and their requests. Times are true times only, and rounded.
+ * clashing event is among them, however many there are, and so are their cause, their requests and the `named` events. Times are true times only, and rounded.
  */
 export const highlightsOf = (
   story: Story,
   guarantee = story.clashes[0]?.guarantee,
   rowsMax = ROWS_MAX,
+  named: readonly number[] = [],
 ): Story => {
   const { rows, clashes } = story
   const clash = clashes.find((one) => one.guarantee === guarantee)
   const rankOf = rankIn(story, clash)
   const ranked = rows.flatMap((row, index) => {
-    const rank = rankOf(row, index)
+    const rank = row.events.some((event) => named.includes(event)) ? NAMED : rankOf(row, index)
     return rank === undefined ? [] : [{ index, rank }]
   })
   // What is nearest to the violation explains most; a run without one is shown from its beginning.
   const direction = clash === undefined ? 1 : -1
   const kept = ranked
     .toSorted((one, other) => one.rank - other.rank || direction * (one.index - other.index))
-    .filter(({ rank }, place) => place < rowsMax || (clash !== undefined && rank === 0))
+    .filter(
+      ({ rank }, place) => place < rowsMax || rank === NAMED || (clash !== undefined && rank === 0),
+    )
     .map(({ index }) => index)
   return {
     ...story,

@@ -2,6 +2,7 @@
 
 import type { TraceEvent } from '#sim'
 import type { RunSetup } from '../../engine/run/setup.ts'
+import type { Row } from './rows.ts'
 import { holdsOf } from './picture/holds.ts'
 import { operationsOf } from './picture/operations.ts'
 
@@ -27,3 +28,17 @@ export const nearMissOf = (
   )
   return write && { client: write.client, atMs: write.atMs }
 }
+
+/** The rows that show it, by their events: the grant of that client, the end of that grant, and the write. */
+export const nearMissEvents = (
+  rows: readonly Row[],
+  { client, atMs }: NearMiss,
+): readonly number[] =>
+  (['granted', 'service-revoked', 'store-written'] as const).flatMap(
+    (kind) =>
+      rows
+        .findLast(
+          (row) => row.kind === kind && row.atMs <= atMs && (row.client ?? row.actor) === client,
+        )
+        ?.events.slice(0, 1) ?? [],
+  )

@@ -12,13 +12,13 @@ import {
   isShownByParticipant,
   isUpkeep,
   NO_ANSWER,
-  readableReply,
   requestText,
   volleyText,
 } from '../../engine/requests/message-rows.ts'
 import type { Answers } from '../../engine/requests/message-rows.ts'
 import type { Step } from './jobs/job-steps.ts'
 import { keptGrantsIn } from '../../engine/requests/kept-grants.ts'
+import { replyTo } from '../../engine/requests/reply-words.ts'
 import { overwritesOf } from './overwrites.ts'
 import { PROMPT_MS, sentenceOf } from './sentences.ts'
 import type { SentenceContext, Sentence, Tone } from './sentences.ts'
@@ -174,7 +174,7 @@ const allRows = (
   explaining: ExplainingRequests,
 ): Draft[] => {
   const explainers = new Set([...explaining.values()].flat())
-  const volleys = volleysOf(events, answersOf(events, readableReply))
+  const volleys = volleysOf(events, answersOf(events, replyTo))
   const context: SentenceContext = {
     board: startBoard(plan),
     faultPlans: plan.faults,

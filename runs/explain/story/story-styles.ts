@@ -13,6 +13,8 @@ import type { Story } from './story.ts'
 interface StoryStyle {
   /** The rows in the brief report of a run, and the sentences below its picture. */
   readonly briefRows: number
+  /** With fewer rows than this, the cause would be missing. */
+  readonly fewestRows: number
   readonly keyMoments: number
   /** Whether its guarantees come from a documentation. */
   readonly hasClaims?: boolean
@@ -34,7 +36,14 @@ interface StoryStyle {
   readonly jobSpansOf?: typeof jobSpansOf
 }
 
-const OF_HOLDS = { briefRows: 9, keyMoments: 8, hasClaims: true, nearMissOf, operationsOf }
+const OF_HOLDS = {
+  fewestRows: 5,
+  briefRows: 9,
+  keyMoments: 8,
+  hasClaims: true,
+  nearMissOf,
+  operationsOf,
+}
 
 const STYLES: Readonly<Record<RunKind, StoryStyle>> = {
   lock: OF_HOLDS,
@@ -42,6 +51,7 @@ const STYLES: Readonly<Record<RunKind, StoryStyle>> = {
   operation: {
     // It has no legend, and mostly one line per row.
     briefRows: 14,
+    fewestRows: 11,
     keyMoments: 12,
     countsLeftOut: true,
     isProof: true,

@@ -30,7 +30,7 @@ const execute = async (source: string): Promise<void> => {
 describe('a run as a test', () => {
   it('fails while the lock violates the guarantee', async () => {
     await expect(execute(testOf(plan, 'exclusion/effect'))).rejects.toThrow(
-      /^redlock violated exclusion\/effect in this run/,
+      /^✗ redlock violates mutual exclusion: /,
     )
   })
 
@@ -44,7 +44,7 @@ describe('a run as a test', () => {
   it('loads a lock of the user', async () => {
     const own = { ...plan, algorithm: './test/examples/my-lock.ts' }
     await expect(execute(testOf(own, 'exclusion/effect'))).rejects.toThrow(
-      /^my-lock violated exclusion\/effect in this run/,
+      /^✗ my-lock violates mutual exclusion: /,
     )
   })
 

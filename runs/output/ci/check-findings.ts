@@ -8,10 +8,12 @@ import { splitPath } from '../../files/json-file.ts'
 import { isPathReference } from '../../engine/plan/reference.ts'
 import type { Story } from '../../explain/story/story.ts'
 import { repeatCommand } from '../text/check-text.ts'
-import type { Stories } from '../text/check-text.ts'
+import type { CheckFailures } from '../text/check-text.ts'
+import type { ShownFailure } from '../text/counterexample-text.ts'
+import { headlineText } from '../text/counterexample-text.ts'
 import { signOfViolated } from '../verdict-signs.ts'
-import { eventLines } from './finding.ts'
 import type { PlacedFinding } from './finding.ts'
+import { detailLines } from './finding.ts'
 import { guiltyLine, moduleStart } from './place.ts'
 import type { Place } from './place.ts'
 import { inRepository } from './repository-path.ts'
@@ -87,21 +89,18 @@ const findingOf = (
   result: CheckResult,
   lock: LockCheck,
   difference: CheckDifference,
-  story: Story | undefined,
+  failure: ShownFailure | undefined,
 ): CheckFinding => {
-  const { message, guarantee, counterexample } = difference
-  const cause = counterexample?.sentence ?? ''
-  const events = story === undefined || guarantee === undefined ? [] : eventLines(story, guarantee)
+  const { message, news = message, guarantee } = difference
   return {
     lock,
     difference,
-    place: placeOf(result, lock, difference, story),
+    place: placeOf(result, lock, difference, failure?.story),
     about: `${guarantee ?? 'its own code'} ${WORDS[difference.kind]}`,
-    sentence: shortened(cause === '' ? message : cause, SENTENCE_MAX),
+    sentence: shortened(failure === undefined ? message : headlineText(failure), SENTENCE_MAX),
     details: [
       ...(lock.conditions ?? []),
-      ...(cause === '' ? [] : [message, '']),
-      ...(events.length === 0 ? [] : [...events, '']),
+      ...(failure === undefined ? [] : [news, '', ...detailLines(failure), '']),
       `again: ${repeatCommand(result.folder, lock, difference)}`,
     ],
   }
@@ -123,10 +122,13 @@ const rankOf = ({ kind, guarantee }: CheckDifference): number =>
   (guarantee !== undefined && signOfViolated([guarantee]) === 'stuck' ? 0.5 : 0)
 
 /** All differences as findings. Each violated guarantee of a lock is there once before the further counterexamples of any. */
-export const checkFindings = (result: CheckResult, stories: Stories): readonly CheckFinding[] => {
+export const checkFindings = (
+  result: CheckResult,
+  failures: CheckFailures,
+): readonly CheckFinding[] => {
   const findings = result.locks.flatMap((lock) =>
     lock.differences
-      .map((difference) => findingOf(result, lock, difference, stories.get(difference)))
+      .map((difference) => findingOf(result, lock, difference, failures.get(difference)))
       .map((finding, index, all) => ({
         finding,
         isFurther: all.findIndex(({ about }) => about === finding.about) < index,

@@ -2,11 +2,11 @@
 
 import type { CheckResult } from '../../commands/check/check-folder.ts'
 import { shardText } from '../../commands/check/shard.ts'
-import type { Stories } from '../text/check-text.ts'
 import { checkFindings } from './check-findings.ts'
 import { byPlace, textOf } from './finding.ts'
 import { annotationLines } from './workflow-commands.ts'
 import { warningsOfCheck } from '../operation-warnings.ts'
+import type { CheckFailures } from '../text/check-text.ts'
 import { moduleStart } from './place.ts'
 
 const listOnce = (texts: readonly string[]): string => [...new Set(texts)].join(', ')
@@ -24,9 +24,9 @@ const warningLines = ({ locks }: CheckResult): string =>
   )
 
 /** An error for each line that a difference is about, and the warnings on operations. */
-export const checkGithub = (result: CheckResult, stories: Stories): string =>
+export const checkGithub = (result: CheckResult, failures: CheckFailures): string =>
   annotationLines(
-    byPlace(checkFindings(result, stories)).map((group) => {
+    byPlace(checkFindings(result, failures)).map((group) => {
       const locks = listOnce(group.map(({ lock }) => lock.algorithm))
       const [{ place }] = group
       const shard = result.shard === undefined ? '' : ` (shard ${shardText(result.shard)})`

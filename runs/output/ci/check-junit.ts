@@ -6,7 +6,7 @@ import type { LockCheck } from '../../commands/check/lock-task.ts'
 import { shardText } from '../../commands/check/shard.ts'
 import { splitPath } from '../../files/json-file.ts'
 import { printableLines } from '../../engine/plan/printable.ts'
-import type { Stories } from '../text/check-text.ts'
+import type { CheckFailures } from '../text/check-text.ts'
 import { checkFindings } from './check-findings.ts'
 import { textOf } from './finding.ts'
 import { inRepository } from './repository-path.ts'
@@ -81,8 +81,8 @@ const suiteOf = (lock: LockCheck, findings: Findings): XmlElement => {
   }
 }
 
-export const checkJunit = (result: CheckResult, stories: Stories): string => {
-  const findings = checkFindings(result, stories)
+export const checkJunit = (result: CheckResult, failures: CheckFailures): string => {
+  const findings = checkFindings(result, failures)
   const name = result.shard && `locksim, shard ${shardText(result.shard)}`
   return xmlDocument({
     name: 'testsuites',

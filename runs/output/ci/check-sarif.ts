@@ -6,7 +6,7 @@ import { checkers } from '#checkers'
 import type { CheckResult } from '../../commands/check/check-folder.ts'
 import { VERSION } from '../../files/version.ts'
 import { printableLines } from '../../engine/plan/printable.ts'
-import type { Stories } from '../text/check-text.ts'
+import type { CheckFailures } from '../text/check-text.ts'
 import { checkFindings } from './check-findings.ts'
 import type { CheckFinding } from './check-findings.ts'
 import { byPlace, textOf } from './finding.ts'
@@ -32,11 +32,11 @@ const asUri = (path: string): string =>
 const categoryOf = ({ shard }: CheckResult) =>
   shard && { automationDetails: { id: `locksim/shard-${shard.index}-of-${shard.count}/` } }
 
-export const checkSarif = async (result: CheckResult, stories: Stories): Promise<string> => {
+export const checkSarif = async (result: CheckResult, failures: CheckFailures): Promise<string> => {
   // Loaded only when SARIF is requested.
   const { SarifBuilder, SarifResultBuilder, SarifRuleBuilder, SarifRunBuilder } =
     await import('node-sarif-builder')
-  const found = checkFindings(result, stories)
+  const found = checkFindings(result, failures)
   const run = new SarifRunBuilder({
     columnKind: 'utf16CodeUnits',
     ...categoryOf(result),
@@ -69,10 +69,13 @@ export const checkSarif = async (result: CheckResult, stories: Stories): Promise
     // GitHub identifies an alert by its rule and its line, so several results for the same line would replace each other.
     for (const group of byPlace(own)) {
       const [{ lock, place }] = group
+      const text = textOf(group)
       const one = new SarifResultBuilder().initSimple({
         ruleId: id,
         level: 'error',
-        messageText: asMessage(`${lock.algorithm}: ${textOf(group)}`),
+        messageText: asMessage(
+          text.startsWith(`${lock.algorithm} `) ? text : `${lock.algorithm}: ${text}`,
+        ),
         fileUri: asUri(place.file),
       })
       // Without its last column, the region is the whole line.

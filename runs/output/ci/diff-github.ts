@@ -1,18 +1,19 @@
 /** A comparison as annotations of GitHub Actions, at the lines of the new version. */
 
+import { titleOf } from '#checkers'
 import { isPathReference } from '../../engine/plan/reference.ts'
 import { EXIT } from '../../engine/run/outcome.ts'
 import { assumedOf } from '../../explain/answer/answer.ts'
-import type { Story } from '../../explain/story/story.ts'
-import { aboutDifference, diffSummary, similarText } from '../diff-report.ts'
+import { diffSummary, similarText } from '../diff-report.ts'
 import type { DiffReportInput } from '../diff-report.ts'
-import { eventLines } from './finding.ts'
+import { headlineText } from '../text/counterexample-text.ts'
+import { detailLines } from './finding.ts'
 import { guiltyLine, moduleStart } from './place.ts'
 import { annotationLines } from './workflow-commands.ts'
 
 /** An error for each thing that makes the new version worse, or for the reason why the versions could not be compared. */
 export const diffGithub = (input: DiffReportInput): string => {
-  const { names, references, result, stories } = input
+  const { names, references, result, failures } = input
   const { after: reference } = references
   if (reference === undefined || !isPathReference(reference)) return ''
   const { worse, exitCode, conclusion, sign } = diffSummary(input)
@@ -27,20 +28,16 @@ export const diffGithub = (input: DiffReportInput): string => {
       { level: 'warning', place: start, title: name, message: `${name} ${conclusion}` },
     ])
   return annotationLines(
-    worse.map((difference) => {
-      const { guarantee, counterexample } = difference
-      const story = stories.get(difference) as Story
+    worse.flatMap((difference) => {
+      const failure = failures.get(difference)
+      if (failure === undefined) return []
       const similar = `${similarText(difference, names)}.`
       return {
-        place: guiltyLine(story, guarantee, reference) ?? start,
-        title: `${aboutDifference(difference)}: ${name} is worse than ${names.before}`,
-        message: [
-          counterexample.sentence,
-          ...conditions,
-          similar,
-          '',
-          ...eventLines(story, guarantee),
-        ].join('\n'),
+        place: guiltyLine(failure.story, difference.guarantee, reference) ?? start,
+        title: `${titleOf(difference.guarantee)}: ${name} is worse than ${names.before}`,
+        message: [headlineText(failure), ...conditions, similar, '', ...detailLines(failure)].join(
+          '\n',
+        ),
       }
     }),
   )

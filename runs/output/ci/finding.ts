@@ -1,11 +1,10 @@
 /** What a reviewer sees at a line of a file. Several findings at the same line are shown as one. */
 
-import { numeral } from '#checkers'
-import { highlightsOf } from '../../explain/story/highlights.ts'
-import type { Story } from '../../explain/story/story.ts'
-import { clashSign, rowText } from '../text/story-text.ts'
+import { fixLines } from '../text/answer-text.ts'
+import type { ShownFailure } from '../text/counterexample-text.ts'
+import { causeLines, failureStepLines } from '../text/counterexample-text.ts'
+import { editLines } from '../text/frame-text.ts'
 import { plainStyle } from '../text/style.ts'
-import { signed } from '../verdict-signs.ts'
 import type { Place } from './place.ts'
 
 /** A violated guarantee, or another reason why a check fails. */
@@ -19,16 +18,13 @@ export interface PlacedFinding {
   readonly details: readonly string[]
 }
 
-/** The events that explain how a guarantee was violated, one per line, for pages without columns. */
-export const eventLines = (story: Story, guarantee: string): readonly string[] => {
-  const { rows, clashes } = highlightsOf(story, guarantee)
-  return rows.map((row) => {
-    const sign = clashSign(row, clashes)
-    const mark = sign === undefined ? '' : `${signed(sign, plainStyle)} `
-    const subject = row.actor === '' ? '' : `${row.actor}: `
-    return `${numeral(row.atMs)} ms  ${mark}${subject}${rowText(row)}`
-  })
-}
+/** A counterexample below its headline. A reviewer has the code beside it, so that is left out. */
+export const detailLines = (failure: ShownFailure): readonly string[] => [
+  ...causeLines(failure, plainStyle),
+  ...failureStepLines(failure, plainStyle),
+  ...editLines(failure.edits ?? [], plainStyle),
+  ...fixLines(failure.repair, 'docs/', plainStyle),
+]
 
 /** Findings by their place, in the order of the first ones. */
 export const byPlace = <One extends PlacedFinding>(

@@ -35,6 +35,8 @@ interface ViolationGroup {
 export interface LockSection {
   readonly name: string
   readonly headline: SignedText
+  /** Mutual exclusion, fencing and liveness, and what else explains the exit code. */
+  readonly verdicts: readonly SignedText[]
   /** What limits the meaning of the headline. */
   readonly caveats: readonly SignedText[]
   /** The violation that the headline is about. */

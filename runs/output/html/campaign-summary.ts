@@ -38,7 +38,7 @@ const STANDINGS = {
   inconclusive: 'inconclusive',
   untested: 'untested',
   aside: 'with only undocumented guarantees violated',
-  accepted: 'with only accepted limits',
+  accepted: 'with only accepted limitations',
   held: 'without a violation (evidence, not proof)',
   canary: 'wrong on purpose',
 } as const

@@ -7,16 +7,15 @@ import { isAccepted } from '../../commands/fuzz/fuzz-outcome.ts'
 import type { ViolatedGuarantee } from '../../commands/fuzz/fuzz-request.ts'
 import type { ListedViolation, LockSection, SignedText } from './campaign-page.ts'
 import { EXIT } from '../../engine/run/outcome.ts'
-import { highlightsOf } from '../../explain/story/highlights.ts'
 import type { Picture } from '../../explain/story/picture/picture.ts'
 import { capitalised } from '../../explain/story/wording.ts'
 import { adviceText, answerText } from '../text/answer-text.ts'
 import { conclusionText } from '../text/conclusion.ts'
-import { evidenceLines } from '../text/evidence-text.ts'
+import { causeLines, failureStepLines, headlineText } from '../text/counterexample-text.ts'
 import {
   acceptingTexts,
   hasOnlyLimits,
-  headlineOf,
+  limitedHeadline,
   longWorkNotes,
   reassuranceOf,
 } from '../text/fuzz-answer.ts'
@@ -28,11 +27,11 @@ import {
   oftenText,
   signOfFound,
   troublesOf,
+  verdictRowsOfCampaign,
 } from '../text/fuzz-text.ts'
 import type { FuzzReportInput } from '../text/fuzz-text.ts'
 import { coveredRows, greenHeadlineOf } from '../text/operation-text.ts'
 import { profileRows, profileTitle } from '../text/profile-text.ts'
-import { storyText } from '../text/story-text.ts'
 import { plainStyle } from '../text/style.ts'
 import { isAlarming, signed, signOfOutcome } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
@@ -46,21 +45,27 @@ export const withSign = (sign: Sign, text: string): SignedText => ({
 
 const WIDE = { ...plainStyle, columns: 110 }
 
-const listedViolation = (input: FuzzReportInput, one: ViolatedGuarantee): ListedViolation => {
-  const { algorithm, runs } = input.result
+const listedViolation = (
+  { result, failures }: FuzzReportInput,
+  one: ViolatedGuarantee,
+): ListedViolation => {
+  const { algorithm } = result
+  const failure = failures.get(one)
   const aside = one.decides ? '' : `; ${algorithm.name} does not document it`
+  const hasSteps =
+    failure !== undefined && (failure.evidence !== undefined || isOperation(algorithm))
   return {
     ...withSign(
       isAnswered(one) && !isDefectFound(one) ? 'limited' : signOfFound(one),
       isAnswered(one) ? capitalised(answerText(algorithm, one)) : one.guarantee,
     ),
     hasEnding: isAnswered(one),
-    evidence: evidenceLines(one.evidence, WIDE),
+    evidence: hasSteps ? [...causeLines(failure, WIDE), ...failureStepLines(failure, WIDE)] : [],
     cause: one.counterexample.sentence,
     // Runs are counted by guarantee, so a number would be the same for all causes.
     note: isAnswered(one)
-      ? `${one.ending.name}${one.ending.rule === undefined ? '' : `, rule ${one.ending.rule}`}; violates ${one.guarantee}${aside}`
-      : `violated ${oftenText(one, runs)}${aside}`,
+      ? `${one.ending.name}; violates ${one.guarantee}${aside}`
+      : `violated ${oftenText(result, one)}${aside}`,
     // The page is read on other machines too, so it does not name the folder of this installation.
     fix:
       one.repair && !one.repair.isOnlyRule ? adviceText(one.repair, 'locksim’s docs/') : undefined,
@@ -68,9 +73,18 @@ const listedViolation = (input: FuzzReportInput, one: ViolatedGuarantee): Listed
   }
 }
 
+/** The headline of the terminal for a finding. */
+const headlineOf = (input: FuzzReportInput, one: ViolatedGuarantee): SignedText => {
+  const failure = input.failures.get(one)
+  if (hasOnlyLimits(input.result)) return withSign(...limitedHeadline(input.result))
+  return failure === undefined
+    ? conclusionOf(input)
+    : withSign(signOfFound(one), headlineText(failure))
+}
+
 const GROUPS: readonly (readonly [string, (one: ViolatedGuarantee) => boolean])[] = [
   ['Defects of this lock', isDefectFound],
-  ['Limits of such locks', (one) => isAnswered(one) && !isDefectFound(one)],
+  ['Known limitations of such locks', (one) => isAnswered(one) && !isDefectFound(one)],
   ['Other violations', (one) => !isAnswered(one)],
 ]
 
@@ -114,10 +128,13 @@ const sectionOfLock = (input: FuzzReportInput, picture: Picture | undefined): Lo
   const headline =
     top === undefined
       ? { ...conclusion, text: `${isNamed ? '' : `${name}: `}${conclusion.text}` }
-      : withSign(...headlineOf(input.result, top))
+      : headlineOf(input, top)
   return {
     name,
     headline: reassurance === undefined ? headline : withSign('good', reassurance),
+    verdicts: verdictRowsOfCampaign(input).map(({ sign, title, text }) =>
+      withSign(sign, `${title} ${text}`),
+    ),
     caveats: [...(isConcluded ? [] : [conclusion]), ...caveatsOf(input)],
     worst: reassurance === undefined ? top && listedViolation(input, top) : undefined,
     picture: reassurance === undefined ? picture : undefined,
@@ -146,25 +163,19 @@ const ofOperation = (
   input: FuzzReportInput,
   { headline, picture }: LockSection,
 ): Partial<LockSection> => {
-  const { result, stories } = input
+  const { result } = input
   const { findings, warnings } = result.answer
   const open = findings.filter((one) => !isAccepted(result, one))
   const [top, ...others] = open
   const told = (one: ViolatedGuarantee): ListedViolation => {
-    const [listed, story] = [listedViolation(input, one), stories.get(one)]
-    return {
-      ...listed,
-      ...withSign(open.includes(one) ? signOfFound(one) : 'aside', listed.text),
-      evidence: story
-        ? storyText(highlightsOf(story, one.guarantee), WIDE).trimEnd().split('\n')
-        : [],
-    }
+    const listed = listedViolation(input, one)
+    return { ...listed, ...withSign(open.includes(one) ? signOfFound(one) : 'aside', listed.text) }
   }
   const green = result.stopped === 'interrupted' ? undefined : greenHeadlineOf(result)
-  const first = top ? headlineOf(result, top) : green
+  const first = top ? headlineOf(input, top) : green && withSign(...green)
   const rows = top ? [] : coveredRows(result)
   return {
-    headline: first ? withSign(...first) : findings.length > 0 ? conclusionOf(input) : headline,
+    headline: first ?? (findings.length > 0 ? conclusionOf(input) : headline),
     caveats: [...warnings.map((text) => withSign('unsure', text)), ...caveatsOf(input)],
     worst: top && told(top),
     picture: top === findings[0] ? picture : undefined,
@@ -188,6 +199,7 @@ export const lockSection = (input: FuzzReportInput, picture: Picture | undefined
 export const untestedSection = (name: string, why: string): LockSection => ({
   name,
   headline: withSign('unsure', `${name}: untested, because ${why}`),
+  verdicts: [],
   caveats: [],
   worst: undefined,
   picture: undefined,

@@ -33,7 +33,7 @@ const found = v.object({
   ...ANSWER_FIELDS,
   /** Whether it is the limit `late` or `cut-off`, which every lock with a lease has. */
   anyLease: v.boolean(),
-  /** The first run that violated it, counted from 1; 0 if only a fixed run did. */
+  /** The first run that violated it, counted from 1; 0 if only a systematic run did. */
   firstAtRun: count,
   /** How many runs violated it. */
   runs: count,
@@ -49,13 +49,13 @@ const found = v.object({
 const coverage = v.object({
   algorithm: text,
   runs: count,
-  /** The fixed runs that came before the random ones. */
+  /** The systematic runs that came before the random ones. */
   fixedRuns: v.exactOptional(count),
-  /** What the fixed runs measured. */
+  /** What the systematic runs measured. */
   profile: v.exactOptional(profileSchema),
-  /** For an operation: what the fixed runs covered. */
+  /** For an operation: what the systematic runs covered. */
   sweep: v.exactOptional(sweepSchema),
-  /** For an operation: its jobs. Those of the fixed runs are counted in `sweep` only. */
+  /** For an operation: its jobs. Those of the systematic runs are counted in `sweep` only. */
   jobs: v.exactOptional(
     v.object({
       /** How many began. */
@@ -66,7 +66,7 @@ const coverage = v.object({
   ),
   /** For an operation: the servers that never lost their data, because the invariant is about them. */
   dataServers: v.exactOptional(v.array(text)),
-  /** What the fixed runs have tried, and what they have left out. */
+  /** What the systematic runs have tried, and what they have left out. */
   search: v.exactOptional(searchSchema),
   /** The limits that do not fail the campaign. */
   accepts: v.exactOptional(v.array(text)),
@@ -92,7 +92,7 @@ const coverage = v.object({
   nondeterminism: v.array(text),
   /** Files of the lock that were edited during the campaign, so that the results may come from different code. */
   edited: v.array(text),
-  /** Limits that could not be looked for, because the lock's own code failed in their fixed runs. */
+  /** Limits that could not be looked for, because the lock's own code failed in their systematic runs. */
   unprobed: v.array(text),
   /** Limits that were not looked for to the end, because the time was up or the campaign was interrupted. */
   unfinished: v.array(text),

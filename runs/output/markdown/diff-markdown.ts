@@ -3,18 +3,18 @@
 import type { FoundDifference } from '../../commands/diff/diff-tasks.ts'
 import { mermaidOf } from '../../explain/story/mermaid.ts'
 import { printable } from '../../engine/plan/printable.ts'
-import type { Story } from '../../explain/story/story.ts'
 import {
-  aboutDifference,
   changeTexts,
+  differenceText,
   diffSummary,
   showCommand,
   similarText,
 } from '../diff-report.ts'
 import type { DiffReportInput } from '../diff-report.ts'
 import { adviceText } from '../text/answer-text.ts'
+import { causeLines, failureStepLines } from '../text/counterexample-text.ts'
 import { plansText } from '../text/diff-text.ts'
-import { evidenceLines } from '../text/evidence-text.ts'
+import { editLines } from '../text/frame-text.ts'
 import { signed } from '../verdict-signs.ts'
 import { pageOf, plainStyle } from '../text/style.ts'
 
@@ -52,11 +52,16 @@ const details = (summary: string, ...parts: readonly string[]): string =>
 /** The events of a difference as a diagram, and the command that shows them. */
 const storyText = (difference: FoundDifference, input: DiffReportInput): readonly string[] => {
   const show = showCommand(difference, input.references)
+  const failure = input.failures.get(difference)
+  if (failure === undefined) return []
+  const lines = [
+    ...causeLines(failure, plainStyle),
+    ...(failure.evidence === undefined ? [] : failureStepLines(failure, plainStyle)),
+    ...editLines(failure.edits ?? [], plainStyle),
+  ]
   return [
-    block('mermaid', mermaidOf(input.stories.get(difference) as Story, difference.guarantee)),
-    ...(difference.evidence === undefined
-      ? []
-      : [block('text', pageOf(evidenceLines(difference.evidence, plainStyle)))]),
+    block('mermaid', mermaidOf(failure.story, difference.guarantee)),
+    ...(lines.length === 0 ? [] : [block('text', pageOf(lines))]),
     ...(difference.repair === undefined || difference.repair.isOnlyRule
       ? []
       : [escaped(`Fix: ${adviceText(difference.repair, 'docs/')}.`)]),
@@ -64,9 +69,6 @@ const storyText = (difference: FoundDifference, input: DiffReportInput): readonl
     ...(show === undefined ? [] : [details('Command that shows this run', block('sh', show))]),
   ]
 }
-
-const headline = (difference: FoundDifference): string =>
-  `<b>${aboutDifference(difference)}</b>: ${escaped(difference.counterexample.sentence)}`
 
 /**
  * The comment. Its first line is the same for each comparison of the same versions, so that a workflow can find an older
@@ -76,6 +78,8 @@ export const diffMarkdown = (input: DiffReportInput): string => {
   const { result, names, isUnchanged, repeat } = input
   const { sign, conclusion, worse, better, shared } = diffSummary(input)
   const [first, ...others] = worse
+  const headline = (one: FoundDifference): string =>
+    `<b>${escaped(input.failures.get(one)?.headline ?? one.counterexample.sentence)}</b>`
   const mark = `<!-- locksim diff ${names.after.replaceAll(/[^\w./#-]+/g, ' ')} -->`
   return [
     `${mark}\n${signed(sign, plainStyle)} ${code(names.after)} ${escaped(conclusion)}.`,
@@ -83,7 +87,10 @@ export const diffMarkdown = (input: DiffReportInput): string => {
     ...others.map((one) => details(headline(one), ...storyText(one, input))),
     ...(better.length === 0
       ? []
-      : ['No longer found:', better.map((one) => `- ${headline(one)}`).join('\n')]),
+      : [
+          'No longer found:',
+          better.map((one) => `- ${escaped(differenceText(result, one))}`).join('\n'),
+        ]),
     ...changeTexts(input).map((text) => `- ${escaped(text)}`),
     ...(isUnchanged
       ? []

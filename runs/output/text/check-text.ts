@@ -11,21 +11,20 @@ import { parsePlan } from '../../engine/plan/plan.ts'
 import { commandLine } from '../../engine/plan/repeat.ts'
 import { serviceFlags, withStatedText } from '../../engine/plan/service-options.ts'
 import { sparsePlan } from '../../engine/plan/sparse.ts'
-import { isScripted } from '../../engine/plan/work.ts'
-import type { Story } from '../../explain/story/story.ts'
 import { gapBehind, signed, signOfViolated, statement } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
-import { highlightsOf } from '../../explain/story/highlights.ts'
-import { conditionLines, fixLines } from './answer-text.ts'
-import { evidenceLines } from './evidence-text.ts'
-import { storyText } from './story-text.ts'
-import { hanging, indented, pageOf, printable } from './style.ts'
+import { conditionLines } from './answer-text.ts'
+import { commandAfter, hanging, indented, pageOf, printable } from './style.ts'
 import type { Style } from './style.ts'
 import { warningsOfCheck } from '../operation-warnings.ts'
+import type { ShownFailure } from './counterexample-text.ts'
+import { counterexampleLines, furtherLines, noteLines } from './counterexample-text.ts'
+import { profileSentence } from './profile-text.ts'
+import { acceptedLines } from './recorded-text.ts'
 import { searchTexts } from './search-text.ts'
 
-/** The stories of the violations, by the difference that they explain. */
-export type Stories = ReadonlyMap<CheckDifference, Story>
+/** The counterexamples, by the difference that they show. */
+export type CheckFailures = ReadonlyMap<CheckDifference, ShownFailure>
 
 /** The pages that were written, by the difference that they show. */
 export type Pages = ReadonlyMap<CheckDifference, string>
@@ -59,7 +58,7 @@ export const checkLine = (check: LockCheck, all: readonly string[], style: Style
     ...caveats,
   ])
   // With --update, the code is recorded as well.
-  if (update !== undefined) return line
+  if (update !== undefined) return line + pageOf(acceptedLines(check, style))
   const changed =
     edits.length === 0
       ? []
@@ -74,7 +73,8 @@ export const checkLine = (check: LockCheck, all: readonly string[], style: Style
 const resultLine = (check: LockCheck, all: readonly string[], style: Style): string => {
   const { algorithm, budget, files, verdicts, differences, notes, recorded, update, operation } =
     check
-  const fixed = operation === undefined ? '' : `${countOf(operation.runs, 'fixed run')}, `
+  const systematic = operation?.runs ?? check.systematicRuns ?? 0
+  const fixed = systematic === 0 ? '' : `${countOf(systematic, 'systematic run')}, `
   const accepted = operation?.accepts.length ? `; it accepts ${listOf(operation.accepts)}` : ''
   const name = printable(algorithm).padEnd(Math.max(...all.map(({ length }) => length)))
   // "0 counterexamples" would contradict the warning on a failure that is being recorded.
@@ -108,7 +108,7 @@ const resultLine = (check: LockCheck, all: readonly string[], style: Style): str
 
 /** What is shown of the differences besides their messages. */
 interface Shown {
-  readonly stories: Stories
+  readonly failures: CheckFailures
   readonly pages: Pages
   /** The folder of the documentation, e.g. `docs/`. */
   readonly docs: string
@@ -150,24 +150,24 @@ const differenceOf = (
   folder: string,
   lock: LockCheck,
   difference: CheckDifference,
-  { stories, pages, docs }: Shown,
+  { failures, pages, docs }: Shown,
   style: Style,
 ): readonly string[] => {
-  const { message, counterexample, repair, evidence } = difference
-  const isFixed =
-    counterexample !== undefined && isScripted(counterexample.plan) && evidence !== undefined
-  const story = stories.get(difference)
+  const { message, news = message } = difference
+  const failure = failures.get(difference)
   const html = pages.get(difference)
+  const isFirst = lock.differences.find((one) => failures.has(one)) === difference
+  if (failure !== undefined) {
+    const layout = { docs, notes: noteLines(news, style) }
+    return [
+      ...(isFirst ? counterexampleLines : furtherLines)({ ...failure, html }, layout, style),
+      '',
+    ]
+  }
   return [
     ...statement(signOfDifferences([difference]), message, style),
-    ...(counterexample === undefined || isFixed ? [] : indented(2, counterexample.sentence, style)),
-    ...(story === undefined || evidence !== undefined
-      ? []
-      : ['', storyText(highlightsOf(story), style).trimEnd()]),
-    ...(evidence === undefined ? [] : ['', ...evidenceLines(evidence, style), '']),
-    ...fixLines(repair, docs, style),
-    ...(html === undefined ? [] : [`${style.paint.dim('html:')}  ${printable(html)}`]),
-    `${style.paint.dim('again:')} ${printable(repeatCommand(folder, lock, difference))}`,
+    ...commandAfter('html:', html, style),
+    ...commandAfter('again:', repeatCommand(folder, lock, difference), style),
     '',
   ]
 }
@@ -224,8 +224,7 @@ export const checkDifferences = (result: CheckResult, shown: Shown, style: Style
     lock.differences.length === 0
       ? []
       : [
-          style.paint.strong(printable(lock.algorithm)),
-          '',
+          ...(result.locks.length === 1 ? [] : [style.paint.strong(printable(lock.algorithm)), '']),
           ...lock.differences.flatMap((one) =>
             differenceOf(result.folder, lock, one, shown, style),
           ),
@@ -246,3 +245,18 @@ export const checkChanges = ({ changes }: CheckResult, style: Style): string =>
           ...indented(2, why, style, style.paint.dim),
         ]),
       ])
+
+/** The lines about a module that was just recorded. */
+export const recordedLines = (check: LockCheck, style: Style): readonly string[] => {
+  const { algorithm, operation, update } = check
+  const profile = update?.record.profile
+  const failing =
+    operation === undefined
+      ? 'it gets a new defect, or violates what holds today'
+      : 'its data go wrong, or its jobs get stuck, in a new way'
+  return [
+    ...indented(0, `${algorithm} is recorded: the check now fails if ${failing}.`, style),
+    ...checkLine(check, [algorithm], style).trimEnd().split('\n'),
+    ...(profile === undefined ? [] : indented(0, profileSentence(profile), style)),
+  ]
+}

@@ -34,7 +34,8 @@ export const conclusionText = (input: ConclusionInput): string => {
     case EXIT.broken:
       return `${name} violated ${broken.map((one) => one.guarantee).join(', ')}`
     case EXIT.held:
-      if (accepted.length > 0) return `no defect found; accepted limits: ${accepted.join(', ')}`
+      if (accepted.length > 0)
+        return `no defect found; accepted limitations: ${accepted.join(', ')}`
       return others ?? `${guarantee ?? ''} held in ${runs} (evidence, not proof)`.trimStart()
     case EXIT.inconclusive: {
       const little = `${runs} ${many ? 'are' : 'is'} inconclusive: ${whyInconclusive.join('; ')}`

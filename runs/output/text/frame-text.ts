@@ -1,43 +1,99 @@
 /** Lines of the user's code, below a place that terminals and editors can open. */
 
+import { countOf } from '#checkers'
 import type { CodeFrame } from '../../engine/endings/endings.ts'
-import { printable } from './style.ts'
-import type { Style } from './style.ts'
-
-/** How much of the code a report has room for. The last statement is the one that does the harm. */
-export type CodeShown = 'context' | 'statements' | 'last' | 'none'
+import { wrap } from '../../engine/plan/wrap.ts'
+import type { CodeEdit } from '../../user-code/load/edits.ts'
+import { commandAfter, indented, printable, same } from './style.ts'
+import type { Colour, Style } from './style.ts'
 
 const GUTTER_COLUMNS = 9
 
-/** Each line with its number, without the common indentation. */
-const numbered = ({ firstLine, above, lines, below }: CodeFrame, hasContext: boolean) => {
-  const shown = hasContext ? [...above, ...lines, ...below] : lines
-  const first = hasContext ? firstLine - above.length : firstLine
-  const margin = Math.min(...shown.map((line) => line.search(/\S/)).filter((at) => at >= 0))
-  return shown.map(
-    (line, at) => [first + at, printable(line.slice(margin).replaceAll('\t', '  '))] as const,
-  )
+/** A longer line is cut. */
+const PARTS_MAX = 3
+
+const indentOf = (line: string): number => line.search(/\S/)
+
+/** Lines behind their labels, without the common indentation. The end of a long one may have the mistake, so it is wrapped. */
+const codeLines = (
+  lines: readonly (readonly [label: string, code: string, colour?: Colour])[],
+  { paint, columns }: Style,
+): readonly string[] => {
+  const margin = Math.min(...lines.map(([, code]) => indentOf(code)).filter((at) => at >= 0))
+  return lines.flatMap(([label, code, colour = same]) => {
+    const text = printable(code.slice(margin).replaceAll('\t', '  '))
+    const indent = Math.min(Math.max(0, indentOf(text)), columns / 4)
+    const room = columns - GUTTER_COLUMNS - indent
+    const parts = text.trim().length <= room ? [text.trim()] : wrap(text.trim(), room - 2)
+    return parts.slice(0, PARTS_MAX).map((part, at) => {
+      const isCut =
+        part.length > room - 2 * Math.sign(at) || (at === PARTS_MAX - 1 && parts.length > PARTS_MAX)
+      const shown = `${' '.repeat(indent + (at === 0 ? 0 : 2))}${isCut ? `${part.slice(0, room - 3)}…` : part}`
+      const gutter = at === 0 ? label : /^[+-]$/.test(label) ? '' : label.slice(-1)
+      return `${paint.dim(gutter.padStart(GUTTER_COLUMNS - 1))} ${colour(shown)}`.trimEnd()
+    })
+  })
 }
 
+const numbered = ({ firstLine, above, lines, below }: CodeFrame, hasContext: boolean) =>
+  (hasContext ? [...above, ...lines, ...below] : lines).map(
+    (line, at) => [firstLine + at - (hasContext ? above.length : 0), line] as const,
+  )
+
+/** The statements that send the deciding requests. The last one does the harm, so it has the lines around it. */
 export const frameLines = (
-  all: readonly CodeFrame[],
-  shown: CodeShown,
-  { paint, glyphs, columns }: Style,
-): readonly string[] => {
-  if (shown === 'none') return []
-  const frames = shown === 'last' ? all.slice(-1) : all
-  const hasContext = shown === 'context' && frames.length === 1
-  const room = columns - GUTTER_COLUMNS
-  return [...new Set(frames.map(({ path }) => path))].flatMap((path) => {
+  frames: readonly CodeFrame[],
+  style: Style,
+  { hasContext = true } = {},
+): readonly string[] =>
+  [...new Set(frames.map(({ path }) => path))].flatMap((path) => {
     const own = frames.filter((one) => one.path === path)
-    const main = own.at(-1)?.firstLine
-    const rows = [...new Map(own.flatMap((one) => numbered(one, hasContext)))]
+    const rows = [
+      ...new Map(own.flatMap((one) => numbered(one, hasContext && one === frames.at(-1)))),
+    ]
+      .filter(([, code]) => !/^\s*(?:$|\/\/)/.test(code))
       .sort(([one], [other]) => one - other)
-      .map(([number, code]) => {
-        const label = `${hasContext && number === main ? '> ' : ''}${number} ${glyphs.idle}`
-        const text = code.length > room ? `${code.slice(0, room - 1)}…` : code
-        return `${paint.dim(label.padStart(GUTTER_COLUMNS - 1))} ${text}`.trimEnd()
-      })
-    return [`${paint.dim('code:  ')}${printable(path)}:${main}`, ...rows]
+    const isMarked = (number: number): boolean =>
+      rows.length > own.length && own.some(({ firstLine }) => firstLine === number)
+    return [
+      ...commandAfter('code:', `${path}:${own.at(-1)?.firstLine}`, style),
+      ...codeLines(
+        rows.map(([number, code]) => [
+          `${isMarked(number) ? '> ' : ''}${number} ${style.glyphs.idle}`,
+          code,
+        ]),
+        style,
+      ),
+    ]
   })
+
+/** More changed lines than this are only counted. */
+const EDITED_MAX = 16
+
+/** The changes that ran in a counterexample. */
+export const editLines = (edits: readonly CodeEdit[], style: Style): readonly string[] => {
+  const { good, bad, dim } = style.paint
+  let room = EDITED_MAX
+  const lines = edits.flatMap(({ path, line, since, removed, added }) => {
+    if (room <= 0) return []
+    const shown = [
+      ...removed
+        .map((code) => ['-', code, bad] as const)
+        .slice(0, Math.max(room - added.length, room / 2)),
+      ...added.map((code) => ['+', code, good] as const),
+    ].slice(0, room)
+    room -= shown.length
+    return [
+      ...commandAfter('edit:', `${path}:${line}, compared with ${since}`, style),
+      ...codeLines(shown, style),
+    ]
+  })
+  const more = edits.reduce(
+    (sum, { removed, added }) => sum + removed.length + added.length,
+    room - EDITED_MAX,
+  )
+  return [
+    ...lines,
+    ...(more === 0 ? [] : indented(7, `and ${countOf(more, 'more changed line')}`, style, dim)),
+  ]
 }

@@ -8,15 +8,13 @@ import type { Explanation } from '../../explain/answer/answer.ts'
 import { isAccepted } from '../../commands/fuzz/fuzz-outcome.ts'
 import type { AnsweredCampaign } from '../../commands/fuzz/fuzz-outcome.ts'
 import type { ViolatedGuarantee } from '../../commands/fuzz/fuzz-request.ts'
+import { faultsWithoutEffect } from '../../commands/fuzz/whole-coverage.ts'
 import { isDefect, LIMITS } from '../../engine/endings/endings.ts'
 import { roundedDuration } from '../../engine/plan/fault-words.ts'
-import { withShortTimes } from '../../engine/plan/time-words.ts'
 import { listed } from '../../engine/plan/wrap.ts'
-import { decides, EXIT } from '../../engine/run/outcome.ts'
+import { EXIT } from '../../engine/run/outcome.ts'
 import type { Sign } from '../verdict-signs.ts'
-import { answerText } from './answer-text.ts'
-import { incompleteTexts, runsText, signOfFound } from './fuzz-text.ts'
-import { greenHeadlineOf } from './operation-text.ts'
+import { incompleteTexts, runsText } from './fuzz-text.ts'
 
 /** Whether the answer on a campaign is that it found limits and no defect. */
 export const hasOnlyLimits = ({ algorithm, answer, stopped }: AnsweredCampaign): boolean => {
@@ -26,32 +24,23 @@ export const hasOnlyLimits = ({ algorithm, answer, stopped }: AnsweredCampaign):
   return top !== undefined && isAnswered(top) && !isDefectFound(top) && stopped !== 'found'
 }
 
-/** The first line for a violation. A lock without a defect never gets the sign of a broken one. */
-export const headlineOf = (
-  result: AnsweredCampaign,
-  one: ViolatedGuarantee,
-): readonly [Sign, string] => {
+/** The first line on a lock that has known limitations and no defect. It never gets the sign of a broken one. */
+export const limitedHeadline = ({
+  algorithm: { name },
+  answer,
+  accepts,
+}: AnsweredCampaign): readonly [Sign, string] =>
+  answer.exitCode === EXIT.held && answer.findings.some((one) => isAccepted({ accepts }, one))
+    ? ['good', `${name}: no defect found, and its known limitations are accepted.`]
+    : ['limited', `${name}: no defect found in its code, but such locks have known limitations.`]
+
+/** The findings that the brief report shows as counterexamples. */
+export const findingsToShow = (result: AnsweredCampaign): readonly ViolatedGuarantee[] => {
   const { algorithm, answer } = result
-  const { name } = algorithm
-  const sign = signOfFound(one)
-  if (!isAnswered(one)) return [sign, `${name}: ${withShortTimes(one.counterexample.sentence)}`]
-  const what = answerText(algorithm, one)
-  if (isOperation(algorithm)) {
-    const isDoubted = one.ending.forgetsUnknown === true
-    const lead = isDefectFound(one) && !isDoubted ? `${name} has a defect` : name
-    return (
-      greenHeadlineOf(result) ?? [
-        sign,
-        `${lead}: ${what}${isDoubted ? '' : ` (${one.ending.name})`}.`,
-      ]
-    )
-  }
-  if (isDefectFound(one))
-    return [sign, `${name} has ${one === answer.findings[0] ? 'a' : 'another'} defect: ${what}.`]
-  if (!hasOnlyLimits(result)) return [sign, `${name}: ${what}. This is a limit of such locks.`]
-  return answer.exitCode === EXIT.held && isAccepted(result, one)
-    ? ['good', `${name}: no defect found, and its limits are accepted.`]
-    : ['limited', `${name}: no defect found in its code, but such locks have limits.`]
+  if (isOperation(algorithm))
+    return answer.findings.filter((one) => !isAccepted(result, one)).slice(0, 1)
+  if (hasOnlyLimits(result) || reassuranceOf(result) !== undefined) return []
+  return answer.findings.filter((one, index) => index === 0 || isDefectFound(one))
 }
 
 /** Why limits give the exit code 1, and how to accept them; nothing if that would not help. */
@@ -64,7 +53,7 @@ export const acceptingTexts = (result: AnsweredCampaign): readonly string[] => {
     return []
   const missing = LIMITS.filter((name) => open.some(({ ending }) => ending?.name === name))
   const names = LIMITS.filter((name) => missing.includes(name) || accepts.includes(name))
-  const why = `Exit code 1, because of ${accepts.length === 0 ? 'these limits' : listOf(missing)}. To accept them, add`
+  const why = `Exit code 1, because of ${accepts.length === 0 ? 'these limitations' : listOf(missing)}. To accept them, add`
   return isRealCode(algorithm)
     ? [
         `${why} this to the export \`locksim\` of the module, or use --accept:`,
@@ -97,21 +86,9 @@ export const reassuranceOf = (result: AnsweredCampaign): string | undefined =>
     ? `${result.algorithm.name}: no defect found, and it protected your data in these runs (evidence, not proof).`
     : undefined
 
-/** The coverage counts only random runs, but a finding can show that a fault took effect in a fixed one. */
-const untriedFaults = ({ coverage, answer }: AnsweredCampaign): readonly string[] => {
-  const causes = answer.findings
-    .filter(({ counterexample, isRough }) => counterexample.minimal || isRough === true)
-    .flatMap(({ counterexample }) => counterexample.plan.faults ?? [])
-  return coverage.neverLanded.filter((kind) => causes.every((fault) => fault.kind !== kind))
-}
-
 /** The coverage in one sentence. */
 export const coverageText = (result: AnsweredCampaign, detail?: string): string => {
-  // Nobody can act on a guarantee that the lock does not claim.
-  const untested = result.answer.untested.filter((name) =>
-    decides(result.algorithm, name, result.guarantee),
-  )
-  const neverLanded = untriedFaults(result)
+  const neverLanded = faultsWithoutEffect(result)
   const stuck = result.neverReleased.runs
   return [
     runsText(result, detail),
@@ -119,7 +96,6 @@ export const coverageText = (result: AnsweredCampaign, detail?: string): string 
     ...(neverLanded.length === 0 || result.runs === 0
       ? []
       : [`never took effect: ${listed(neverLanded)}`]),
-    ...(untested.length === 0 ? [] : [`untested: ${listed(untested)}`]),
     ...incompleteTexts(result),
   ].join('; ')
 }

@@ -1,42 +1,53 @@
 /** The report of a campaign: what was violated, the story of the most important counterexample, and the coverage. */
 
-import type { AnyAlgorithm } from '#algorithms'
+import type { AnyAlgorithm, Fencing } from '#algorithms'
 import { isOperation } from '#algorithms'
 import { countOf, numeral } from '#checkers'
 import { isAnswered, isDefectFound } from '../../explain/answer/answer.ts'
-import type { Explanation } from '../../explain/answer/answer.ts'
 import type { AnsweredCampaign } from '../../commands/fuzz/fuzz-outcome.ts'
-import { isDefect, isMiss } from '../../engine/endings/endings.ts'
+import { isAccepted } from '../../commands/fuzz/fuzz-outcome.ts'
+import { isDefect } from '../../engine/endings/endings.ts'
 import type { ViolatedGuarantee } from '../../commands/fuzz/fuzz-request.ts'
+import {
+  faultsWithoutEffect,
+  wholeFaults,
+  wholeVerdicts,
+} from '../../commands/fuzz/whole-coverage.ts'
+import { omitted } from '../../engine/plan/defaults.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { commandLine } from '../../engine/plan/repeat.ts'
 import { withStatedText } from '../../engine/plan/service-options.ts'
 import { sparsePlan } from '../../engine/plan/sparse.ts'
 import { isScripted } from '../../engine/plan/work.ts'
-import type { Story } from '../../explain/story/story.ts'
 import {
   aboutOf,
   gapBehind,
   signed,
   signLegend,
-  signOf,
   signOfOutcome,
   statement,
 } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
-import { answerText, conditionLines, fixLines } from './answer-text.ts'
+import { conditionLines } from './answer-text.ts'
 import { conclusion, conclusionText } from './conclusion.ts'
 import { evictionNotes } from './eviction-note.ts'
 import type { ConclusionInput } from './conclusion.ts'
-import { highlightsOf } from '../../explain/story/highlights.ts'
-import { evidenceLines } from './evidence-text.ts'
 import { profileLines } from './profile-text.ts'
-import { storyText } from './story-text.ts'
 import { hanging, indented, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 import { coveredRows } from './operation-text.ts'
-import type { Ending } from '../../engine/endings/endings.ts'
 import { listed } from '../../engine/plan/wrap.ts'
+import { decides } from '../../engine/run/outcome.ts'
+import { lockFactsOf } from '../../explain/answer/lock-facts.ts'
+import type { ShownFailure } from './counterexample-text.ts'
+import {
+  counterexampleLines,
+  furtherLines,
+  noteLines,
+  signOfFailure,
+} from './counterexample-text.ts'
+import type { VerdictRow } from './main-verdicts.ts'
+import { isMain, verdictRowLines, verdictRows } from './main-verdicts.ts'
 import { searchTexts } from './search-text.ts'
 
 export interface FuzzReportInput {
@@ -45,8 +56,10 @@ export interface FuzzReportInput {
   readonly reference: string
   /** Options of the command that affect the runs, e.g. `['--faults', 'pause']`. */
   readonly options: readonly string[]
-  /** The story of the first finding. */
-  readonly stories: ReadonlyMap<Explanation, Story>
+  /** The findings that the report shows as counterexamples, in its order. */
+  readonly failures: ReadonlyMap<ViolatedGuarantee, ShownFailure>
+  /** What the store checks. */
+  readonly fencing: Fencing
   /** The folder of the documentation, e.g. `docs/`. */
   readonly docs: string
   /** The plans of the first run in which the code of the lock failed, and of the first whose release never returned. */
@@ -61,101 +74,116 @@ export interface FuzzReportInput {
 const share = (part: number, whole: number): string =>
   whole === 0 ? '0 %' : `${Math.round((part / whole) * 100)} %`
 
-/** Width of the column with the names of guarantees. */
-export const GUARANTEE_COLUMNS = 20
+export const signOfFound = (one: ViolatedGuarantee): Sign => signOfFailure(one, one.decides)
 
-export const signOfFound = ({ guarantee, decides, ending }: ViolatedGuarantee): Sign => {
-  if (isMiss(ending?.name)) return decides ? 'stuck' : 'stuckAside'
-  return signOf({ guarantee, verdict: 'violated' }, decides)
-}
-
-const planLine = (reference: string, plan: unknown, options: readonly string[] = []): string =>
-  commandLine(['run', reference, '--plan', JSON.stringify(plan), ...options])
-
-/** The command that shows the story of a counterexample. */
-export const showLine = (
-  { guarantee, counterexample, file }: ViolatedGuarantee,
-  reference: string,
-): string =>
-  file === undefined
-    ? planLine(reference, counterexample.plan, ['--guarantee', guarantee])
-    : commandLine(['replay', file])
-
-/** The command, and the page if there is one. */
-const showLines = (one: ViolatedGuarantee, reference: string): readonly string[] => [
-  `    ${showLine(one, reference)}`,
-  ...(one.html === undefined ? [] : [`    ${one.html}`]),
-]
-
-const kindText = (algorithm: AnyAlgorithm, { name }: Ending): string => {
-  if (isOperation(algorithm)) return name
-  return isDefect(name) ? 'a defect' : 'a limit of such locks'
-}
+const planLine = (reference: string, plan: Plan): string =>
+  commandLine(['run', reference, '--plan', JSON.stringify(sparsePlan(plan))])
 
 /** In how many runs its guarantee was violated. */
-export const oftenText = (one: ViolatedGuarantee, runs: number): string =>
-  one.runs === 0
-    ? 'in a fixed run'
-    : `in ${numeral(one.runs)} of ${countOf(runs, 'run')}, first in run ${numeral(one.firstAtRun)}`
-
-/** One counterexample: its defect or limit, how often its guarantee was violated, its cause, its repair, and its command. */
-const foundText = (one: ViolatedGuarantee, input: FuzzReportInput, style: Style): string[] => {
-  const { algorithm, runs } = input.result
-  const { guarantee, counterexample } = one
-  const head = `${signed(signOfFound(one), style)} ${guarantee.padEnd(GUARANTEE_COLUMNS)}`
-  const inner = { ...style, columns: style.columns - 4 }
-  return [
-    ...hanging(head, oftenText(one, runs), style, style.paint.dim),
-    ...(isAnswered(one)
-      ? indented(4, `${one.ending.name}: ${answerText(algorithm, one)}`, style, style.paint.strong)
-      : []),
-    ...(one.ending?.breach
-      ? indented(4, `It breaks the rule ${one.ending.rule}: ${one.ending.breach.demand}.`, style)
-      : []),
-    ...indented(4, counterexample.sentence, style),
-    ...[...evidenceLines(one.evidence, inner), ...fixLines(one.repair, input.docs, inner)].map(
-      (line) => `    ${line}`,
-    ),
-    ...showLines(one, input.reference),
+export const oftenText = (
+  { runs, examination }: Pick<AnsweredCampaign, 'runs' | 'examination'>,
+  one: ViolatedGuarantee,
+): string => {
+  const systematic = examination.verdicts?.[one.guarantee]?.violated ?? 0
+  const parts = [
+    ...(systematic === 0
+      ? []
+      : [`in ${numeral(systematic)} of ${countOf(examination.runs, 'systematic run')}`]),
+    ...(one.runs === 0
+      ? []
+      : [
+          `in ${numeral(one.runs)} of ${countOf(runs, 'random run')}, first in run ${numeral(one.firstAtRun)}`,
+        ]),
   ]
+  return parts.join(', and ') || 'in a systematic run'
+}
+
+/** The names by which JSON, records and the reference know a finding, and how often its guarantee was violated. */
+const detailsOf = (result: AnsweredCampaign, one: ViolatedGuarantee): string => {
+  const { name, rule, breach } = one.ending ?? {}
+  const ofDefect = breach && `The defect ${name} breaks the rule ${rule}: ${breach.demand}. `
+  return `${ofDefect ?? ''}${one.guarantee} was violated ${oftenText(result, one)}.`
 }
 
 const groupIn = (algorithm: AnyAlgorithm, one: ViolatedGuarantee): string => {
   if (!isAnswered(one) || isOperation(algorithm)) return 'violated guarantees'
-  return isDefect(one.ending.name) ? 'defects of this lock' : 'limits of such locks'
+  return isDefect(one.ending.name) ? 'defects of this lock' : 'known limitations of such locks'
 }
 
-/** Everything that was violated: the defects, the limits, and other guarantees. */
-const allFoundText = (input: FuzzReportInput, style: Style): string[] => {
-  const { algorithm, answer } = input.result
-  const groupOf = (one: ViolatedGuarantee): string => groupIn(algorithm, one)
-  return [...new Set(answer.findings.map(groupOf))].flatMap((group) => [
+/** Everything that was violated: the defects, the known limitations, and other guarantees. */
+const allFoundText = ({ result, failures, docs }: FuzzReportInput, style: Style): string[] => {
+  const groupOf = (one: ViolatedGuarantee): string => groupIn(result.algorithm, one)
+  return [...new Set(result.answer.findings.map(groupOf))].flatMap((group) => [
     '',
     style.paint.strong(group),
-    ...answer.findings
-      .filter((one) => groupOf(one) === group)
-      .flatMap((one) => foundText(one, input, style)),
+    ...[...failures]
+      .filter(([one]) => groupOf(one) === group)
+      .flatMap(([one, failure]) => [
+        '',
+        ...counterexampleLines(
+          failure,
+          { docs, sign: signOfFound(one), notes: noteLines(detailsOf(result, one), style) },
+          style,
+        ),
+      ]),
   ])
 }
 
-const strikesText = ({ coverage }: AnsweredCampaign): string => {
-  const tookEffect = Object.entries(coverage.landed).filter(([, { landed }]) => landed > 0)
-  const each = tookEffect.map(
-    ([kind, { planned, landed }]) => `${kind} ${numeral(landed)} of ${numeral(planned)}`,
-  )
+const faultsText = (result: AnsweredCampaign): string => {
+  const each = [...wholeFaults(result)].map(([kind, count]) => `${kind} ${numeral(count)}`)
   return each.length === 0 ? 'no fault took effect' : `faults that took effect: ${listed(each)}`
 }
 
-const heldText = ({ coverage }: AnsweredCampaign): readonly string[] => {
-  const held = Object.entries(coverage.verdicts).flatMap(
-    ([guarantee, { held: runs = 0, violated = 0 }]) =>
-      guarantee === 'contention' || violated > 0 || runs === 0
-        ? []
-        : [`${guarantee} in ${numeral(runs)}`],
+const heldText = (result: AnsweredCampaign): readonly string[] => {
+  const held = wholeVerdicts(result).flatMap(({ guarantee, verdict, held: runs }) =>
+    verdict === 'held' ? `${guarantee} in ${numeral(runs)}` : [],
   )
   return held.length === 0
     ? []
     : [`held in every run that tested it (evidence, not proof): ${listed(held)}`]
+}
+
+/** Why a violation does not fail the campaign, although it is claimed or required. */
+const excuseFor = (result: AnsweredCampaign, guarantee: string): string | undefined => {
+  const { algorithm, asked, answer } = result
+  if (
+    !decides(algorithm, guarantee, asked) ||
+    answer.broken.some((one) => one.guarantee === guarantee)
+  )
+    return undefined
+  const own = answer.findings.filter((one) => one.guarantee === guarantee)
+  if (own.length > 0 && own.every((one) => isAccepted(result, one))) return 'you accept its causes'
+  return result.stopped === 'found'
+    ? 'the search ended before it found out why'
+    : 'only in systematic runs that do not count for the exit code, such as very long jobs'
+}
+
+export const verdictRowsOfCampaign = ({
+  result,
+  fencing,
+}: FuzzReportInput): readonly VerdictRow[] => {
+  const { algorithm, answer, asked, stopped } = result
+  const isLimited =
+    !isOperation(algorithm) &&
+    !answer.findings.some(isDefectFound) &&
+    answer.findings.some(isAnswered) &&
+    stopped !== 'found'
+  return verdictRows({
+    lock: lockFactsOf(algorithm),
+    verdicts: wholeVerdicts(result)
+      // A search that ends at its first find has not come to the finer guarantees.
+      .filter(
+        ({ verdict, guarantee }) =>
+          stopped !== 'found' || verdict !== 'untested' || isMain(guarantee),
+      )
+      .map(({ guarantee, verdict }) => {
+        const excuse = verdict === 'violated' ? excuseFor(result, guarantee) : undefined
+        return { guarantee, verdict, excuse, isLimited: isLimited || excuse !== undefined }
+      }),
+    broken: answer.broken,
+    asked,
+    fencing,
+  })
 }
 
 const STOPPED = {
@@ -171,13 +199,13 @@ export const runsText = (
   { runs, examination, answer, coverage, stopped }: AnsweredCampaign,
   detail = coverage.verdicts.agreement
     ? ''
-    : `clients competed in ${share(coverage.contended, runs)} of them`,
+    : `clients competed in ${share(coverage.contended, runs)} of those`,
 ): string => {
-  const fixed = countOf(examination.runs, 'fixed run')
+  const fixed = countOf(examination.runs, 'systematic run')
   const end = `${withStatedText(answer.assumed.service)}${STOPPED[stopped]}`
   if (runs === 0 && examination.runs > 0) return `${fixed}${end}`
   const all =
-    examination.runs === 0 ? countOf(runs, 'run') : `${fixed}, then ${countOf(runs, 'run')}`
+    examination.runs === 0 ? countOf(runs, 'run') : `${fixed} and ${countOf(runs, 'random run')}`
   return `${all}${end}${detail && `; ${detail}`}`
 }
 
@@ -191,7 +219,9 @@ export const endedText = (
   if (typeof message !== 'string') return undefined
   const reason = first?.reason ?? message
   const where =
-    first === undefined ? 'a fixed run' : `${numeral(runs)} of ${countOf(result.runs, 'run')}`
+    first === undefined
+      ? 'a systematic run'
+      : `${numeral(runs)} of ${countOf(result.runs, 'random run')}`
   // Several clients report a broken connection with the same error.
   const hints =
     result.algorithm.realCode?.notes.errorHints?.filter(([error]) => error.test(reason)) ?? []
@@ -205,7 +235,7 @@ export const endedCommands = (
   { reference, endedPlan }: FuzzReportInput,
   lead = '    ',
 ): readonly string[] =>
-  endedPlan === undefined ? [] : [`${lead}${planLine(reference, sparsePlan(endedPlan))}`]
+  endedPlan === undefined ? [] : [`${lead}${planLine(reference, endedPlan)}`]
 
 /** That note on one screen: its reason, also with its run, or also with its command. */
 export const endedLines = (
@@ -230,7 +260,7 @@ export const incompleteTexts = (result: AnsweredCampaign): readonly string[] => 
     ...(answer.inputs ?? []),
     ...answer.warnings,
     ...(whyIncomplete === undefined ? [] : [whyIncomplete]),
-    ...(cutOff === 0 ? [] : [`${countOf(cutOff, 'fixed run')} reached the limit of events`]),
+    ...(cutOff === 0 ? [] : [`${countOf(cutOff, 'systematic run')} reached the limit of events`]),
     ...(unprobed.length === 0 ? [] : [`its own code failed in the runs for ${listed(unprobed)}`]),
     ...(unfinished.length === 0 ? [] : [`no time was left to look for ${listed(unfinished)}`]),
     ...(unshrunk === 0 ? [] : [`not fully shrunk: ${countOf(unshrunk, 'counterexample')}`]),
@@ -243,21 +273,21 @@ export const searchToShow = ({ examination, answer, stopped }: AnsweredCampaign)
 
 /** The coverage of the campaign. */
 export const coverageTexts = (result: AnsweredCampaign): readonly string[] => {
-  const { coverage, cutOff } = result
+  const { cutOff } = result
   const ended = endedText(result)
   // The counts below leave out the sweep, which decides most answers on an operation.
   if (result.examination.sweep !== undefined)
     return [runsText(result), ...incompleteTexts(result), ...(ended === undefined ? [] : [ended])]
-  const { neverLanded } = coverage
-  const { untested } = result.answer
+  const neverLanded = faultsWithoutEffect(result)
+  const untested = wholeVerdicts(result).flatMap(({ guarantee, verdict }) =>
+    verdict === 'untested' || verdict === 'inconclusive' ? guarantee : [],
+  )
   return [
     runsText(result),
     ...searchTexts(searchToShow(result)),
     ...(cutOff === 0 ? [] : [`stopped at the limit of events: ${countOf(cutOff, 'run')}`]),
-    strikesText(result),
-    ...(neverLanded.length === 0
-      ? []
-      : [`never took effect in a random run: ${neverLanded.join(', ')}`]),
+    faultsText(result),
+    ...(neverLanded.length === 0 ? [] : [`never took effect: ${neverLanded.join(', ')}`]),
     ...heldText(result),
     ...(untested.length === 0 ? [] : [`untested: ${untested.join(', ')}`]),
     ...evictionNotes(result),
@@ -302,12 +332,12 @@ const failureTexts = (input: FuzzReportInput, style: Style): string[] =>
   troublesOf(input).flatMap(({ text, plan }) => [
     '',
     ...indented(0, text, style, style.paint.bad),
-    ...(plan === undefined ? [] : [`    ${planLine(input.reference, sparsePlan(plan))}`]),
+    ...(plan === undefined ? [] : [`    ${planLine(input.reference, plan)}`]),
   ])
 
 /** The input for the conclusion of a campaign. */
 export const concluded = (result: AnsweredCampaign): ConclusionInput => {
-  const { algorithm, guarantee } = result
+  const { algorithm, asked: guarantee } = result
   const accepted = result.accepts.filter((name) =>
     result.answer.findings.some(({ ending }) => ending?.name === name),
   )
@@ -334,16 +364,15 @@ export const indexLines = (index: string | undefined, { paint }: Style): readonl
 
 /** The full report on one lock. */
 export const fuzzReport = (input: FuzzReportInput, style: Style): string => {
-  const { result, stories } = input
+  const { result } = input
   const { algorithm, answer, runs, seed, nondeterminism } = result
   const { paint } = style
-  const [top] = answer.findings
   const covered = answer.broken.length > 0 ? [] : coveredRows(result).map((row) => row.join(': '))
   const legend = signLegend(answer.findings.map(signOfFound), style, {
     about: aboutOf(answer.findings),
   })
   return pageOf([
-    paint.strong(`${algorithm.name}, ${countOf(runs, 'run')} from seed ${seed}`),
+    paint.strong(`${algorithm.name}, ${countOf(runs, 'random run')} from seed ${seed}`),
     ...conditionLines(answer.assumed, style),
     ...(nondeterminism.length === 0
       ? []
@@ -352,21 +381,14 @@ export const fuzzReport = (input: FuzzReportInput, style: Style): string => {
           'the same plan gives different runs, so these results are not reliable; the reason is below',
           style,
         )),
+    '',
+    ...verdictRowLines(verdictRowsOfCampaign(input), style),
+    '',
     ...profileLines(algorithm, result.examination.profile, style),
     ...allFoundText(input, style),
     ...(legend.length === 0 ? [] : ['', ...indented(0, listed(legend), style, paint.dim)]),
     ...failureTexts(input, style),
     '',
-    ...(top === undefined
-      ? []
-      : [
-          paint.strong(`how ${top.guarantee} is violated`),
-          '',
-          storyText(
-            { ...highlightsOf(stories.get(top) as Story, top.guarantee), isBrief: false },
-            style,
-          ),
-        ]),
     paint.strong('coverage'),
     ...coverageTexts(result).flatMap((text) => indented(2, text, style, paint.dim)),
     ...endedCommands(input),
@@ -389,7 +411,11 @@ export const fuzzLine = (result: AnsweredCampaign, style: Style): string => {
   const said = [
     countOf(runs, 'run'),
     ...(sign === 'good'
-      ? [outcome.findings.length === 0 ? 'nothing was violated' : 'its limits are accepted']
+      ? [
+          outcome.findings.length === 0
+            ? 'nothing was violated'
+            : 'its known limitations are accepted',
+        ]
       : []),
     ...(sign === 'good' || sign === 'failed'
       ? []
@@ -405,25 +431,12 @@ export const fuzzLine = (result: AnsweredCampaign, style: Style): string => {
   return pageOf(hanging(`${lead}${algorithm.name.padEnd(NAME_COLUMNS)}`, said, style))
 }
 
-/** The violations of several locks that decide the exit code, each with the command that shows its story. */
-export const fuzzFound = (
-  results: readonly AnsweredCampaign[],
-  referenceOf: (algorithm: AnyAlgorithm) => string,
-  style: Style,
-): string => {
-  const lines = results.flatMap(({ algorithm, answer }) => {
-    const main = answer.findings.find(({ decides }) => decides)
-    if (main === undefined) return []
-    return [
-      `${signed(signOfFound(main), style)} ${style.paint.strong(algorithm.name)} ${main.guarantee}`,
-      ...(isAnswered(main)
-        ? indented(4, `${kindText(algorithm, main.ending)}: ${answerText(algorithm, main)}`, style)
-        : []),
-      ...indented(4, main.counterexample.sentence, style),
-      ...showLines(main, referenceOf(algorithm)),
-    ]
-  })
-  return lines.length === 0
+/** For each of several locks, the violation that decides its exit code, with the command that shows it. */
+export const fuzzFound = (failures: readonly ShownFailure[], docs: string, style: Style): string =>
+  failures.length === 0
     ? ''
-    : pageOf(['', style.paint.dim('a counterexample of each:'), ...lines])
-}
+    : pageOf([
+        '',
+        style.paint.dim('a counterexample of each:'),
+        ...failures.flatMap((one) => furtherLines(omitted(one, 'repair'), { docs }, style)),
+      ])

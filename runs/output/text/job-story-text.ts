@@ -7,7 +7,7 @@ import type { Row } from '../../explain/story/rows.ts'
 import type { Story } from '../../explain/story/story.ts'
 import { signed } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
-import { printable, roomBehind, same } from './style.ts'
+import { plainPaint, printable, roomBehind, same } from './style.ts'
 import type { Style } from './style.ts'
 
 /** In a short story, a result keeps so many characters however long its request is. */
@@ -50,7 +50,11 @@ const atEdge = (text: string, taken: number, { columns }: Style): string =>
   text && ` ${text}`.padStart(columns - taken)
 
 /** The head of the table, and the lines of each row. Where lines are short of room, the head names the commonest file. */
-export const jobTableOf = ({ rows, nodes, leftOut }: Story, style: Style) => {
+export const jobTableOf = (
+  { rows, nodes, leftOut }: Story,
+  style: Style,
+  signOf: (row: Row) => Sign | undefined,
+) => {
   const { paint, glyphs } = style
   const timeOf = ({ atMs }: Row): string => numeral(Math.floor(atMs))
   const timeColumns = rows.reduce((most, row) => Math.max(most, timeOf(row).length), 2)
@@ -65,7 +69,13 @@ export const jobTableOf = ({ rows, nodes, leftOut }: Story, style: Style) => {
   const isTight = rows.some((row) => isInFile(row) && row.text.length > roomOf(row, row.source))
   const sourceOf = (row: Row): string =>
     printable(row.source ?? '').replace(isTight && isInFile(row) ? /.*(?=:)/ : /.*\//, '')
-  const title = `${'ms'.padStart(timeColumns)}${leftOut ? `   (${numeral(leftOut)} of ${numeral(leftOut + rows.length)} rows left out)` : ''}`
+  const signs = new Set(rows.flatMap((row) => signOf(row) ?? []))
+  const legend = [
+    ...(rows.some(({ tone }) => tone === 'fault') ? [`${glyphs.fault} fault`] : []),
+    ...[...signs].map((sign) => `${signed(sign, { ...style, paint: plainPaint })} violation`),
+    ...(leftOut ? [`${numeral(leftOut)} of ${numeral(leftOut + rows.length)} rows left out`] : []),
+  ]
+  const title = `${'ms'.padStart(timeColumns)}${legend.length > 0 ? `   (${legend.join(', ')})` : ''}`
   const path = printable(isTight ? (file ?? '') : '')
   const shownPath = title.length + path.length < style.columns ? path : path.replace(/.*\//, '')
   return {

@@ -34,7 +34,7 @@ const harmTo = ({ realCode }: AnyAlgorithm, { guarantee, ending }: FoundLimit): 
   if (ending.name === 'repeated' || ending.name === 'missed')
     return 'Due work may not run exactly once:'
   if (isLiveness(guarantee)) return 'Nobody gets the lock for a long time, if'
-  if (guarantee === 'ownership') return 'A client can end the hold of another, if'
+  if (guarantee === 'ownership') return 'A client can end the lock of another, if'
   if (semaphore !== undefined)
     return `More than ${semaphore.permits} jobs can still run at once, if`
   return explainedBy(guarantee as GuaranteeName) === 'exclusion/effect'

@@ -119,7 +119,7 @@ export const coveredRows = (result: AnsweredCampaign): readonly (readonly [strin
 
 /** The first line of a campaign with exit code 0; undefined for any other, and for a lock. */
 export const greenHeadlineOf = (result: AnsweredCampaign): readonly [Sign, string] | undefined => {
-  const { algorithm, answer, guarantee } = result
+  const { algorithm, answer, asked: guarantee } = result
   if (!isOperation(algorithm) || answer.exitCode !== EXIT.held) return undefined
   const what = guarantee === undefined || guarantee === 'invariant' ? 'its invariant' : guarantee
   const where = answer.findings.some((one) => isAccepted(result, one))

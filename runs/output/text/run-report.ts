@@ -9,8 +9,11 @@ import { faultWords } from '../../engine/plan/fault-words.ts'
 import { jobFaultWords } from '../../engine/plan/job-words.ts'
 import { KIND_WORDS } from '../../engine/plan/run-kinds.ts'
 import { withStatedText } from '../../engine/plan/service-options.ts'
+import { withShortTimes } from '../../engine/plan/time-words.ts'
 import { isClaimed } from '../../engine/run/outcome.ts'
 import type { RunSetup } from '../../engine/run/setup.ts'
+import { lockFactsOf } from '../../explain/answer/lock-facts.ts'
+import { failureIn } from '../../explain/story/failure.ts'
 import { scenarios } from '../../plans/scenarios/index.ts'
 import type { TableCell } from '../../plans/table/table-row.ts'
 import type { PictureInput } from '../../explain/story/picture/picture.ts'
@@ -19,7 +22,8 @@ import type { Story } from '../../explain/story/story.ts'
 import { statement } from '../verdict-signs.ts'
 import { conditionLines, fixLines } from './answer-text.ts'
 import { conclusion } from './conclusion.ts'
-import { evidenceLines } from './evidence-text.ts'
+import { counterexampleLines } from './counterexample-text.ts'
+import { verdictRowLines, verdictRows } from './main-verdicts.ts'
 import { storyText } from './story-text.ts'
 import { indented, pageOf, printable } from './style.ts'
 import type { Style } from './style.ts'
@@ -142,28 +146,45 @@ export const fencingLines = (
   return statement('good', `Fencing kept the data safe.${exit}`, style)
 }
 
+/** The last clause of the evidence of a checker says why it has no verdict. */
+const reasonIn = (evidence: string): string => withShortTimes(evidence.replace(/^.*[;:] /, ''))
+
+export const verdictRowsOfRun = ({ setup, algorithm, verdicts, answer, asked }: RunReportInput) =>
+  verdictRows({
+    lock: algorithm === undefined ? setup.lock : lockFactsOf(algorithm),
+    verdicts: verdicts.map(({ guarantee, verdict, evidence }) => ({
+      guarantee,
+      verdict,
+      why: reasonIn(evidence),
+      isLimited: answer.isSavedByFencing === true,
+    })),
+    broken: answer.broken,
+    asked,
+    fencing: setup.fencing,
+  })
+
 /** The whole report. */
 export const runReport = (input: RunReportInput, style: Style): string => {
   const { setup, verdicts, asked, answer, story, repeat } = input
   const { lock: algorithm } = setup
   const { hasClaims = false, isProof = false } = storyStyleOf(setup)
   const { broken, undocumented, defective, findings } = answer
+  const failure = findings[0]?.evidence && failureIn(input, story)
   const fix = pageOf([
     ...cellOfRunLines(input.cell, style),
-    ...fixLines(findings[0]?.repair, input.docs, style),
+    ...(failure ? [] : fixLines(findings[0]?.repair, input.docs, style)),
   ])
   const marked = (broken.length > 0 ? broken : undocumented).map(({ guarantee }) => guarantee)
   const proof = isProof ? '' : proofs({ algorithm, verdicts, asked, defective }, style)
   return [
     runTitle(input, style),
+    pageOf(verdictRowLines(verdictRowsOfRun(input), style)),
     storyText(story, style, marked),
     verdictTable({ algorithm, verdicts, asked, defective, hasClaims }, style),
     ...(answer.inputs ?? []).map((text) => pageOf(statement('aside', text, style))),
     ...answer.warnings.map((text) => pageOf(statement('unsure', text, style))),
     ...(proof === '' ? [] : [proof]),
-    ...(findings[0]?.evidence === undefined
-      ? []
-      : [pageOf(evidenceLines(findings[0].evidence, style))]),
+    ...(failure ? [pageOf(counterexampleLines(failure, input, style))] : []),
     measured(input, style),
     `${pageOf(fencingLines(input, style))}${conclusion({ name: algorithm.name, outcome: answer }, style)}${fix}${style.paint.dim('again:')} ${repeat}\n`,
   ].join('\n')

@@ -5,7 +5,7 @@ import { EFFORT_MAX } from '../../explain/examine/effort.ts'
 import type { SearchSummary } from '../../explain/examine/examined.ts'
 
 const leftOutText = ({ effort, leftOut }: SearchSummary): string => {
-  if (effort === 0) return 'all runs beyond the first level; --effort 1 tries the likeliest'
+  if (effort === 0) return 'all runs that combine faults; --effort 1 tries the likeliest'
   if (leftOut === 0) return 'no run that the search knows; more --runs try other timings'
   const more =
     effort < EFFORT_MAX
@@ -20,11 +20,11 @@ export const searchTexts = (search: SearchSummary | undefined): readonly string[
   const { depth, requestKinds, onlyAfterFault } = search
   const rare = onlyAfterFault === 0 ? '' : ` (${numeral(onlyAfterFault)} on rare paths)`
   return [
-    `searched: ${countOf(requestKinds, 'kind')} of request${rare}, up to ${countOf(depth, 'move')} in a run`,
+    `searched: faults at ${countOf(requestKinds, 'kind')} of request${rare}, ${depth > 1 ? `up to ${depth} disturbances` : 'one disturbance'} in a run`,
     `left out: ${leftOutText(search)}`,
   ]
 }
 
 /** The same in half a line, for a screen that is full. */
-export const briefSearchText = ({ depth, leftOut, effort }: SearchSummary): string =>
-  `${countOf(depth, 'move')} deep, ${effort === 0 ? 'the rest' : numeral(leftOut)} left out (see --effort)`
+export const briefSearchText = ({ leftOut, effort }: SearchSummary): string =>
+  `${effort === 0 ? 'all' : numeral(leftOut)} less likely runs were left out (see --effort)`

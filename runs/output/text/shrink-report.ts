@@ -112,17 +112,16 @@ const certificate = ({ shrunk, guarantee, after }: ShrinkReportInput): string =>
 
 /** The text before the story of the smallest run. */
 export const shrinkReport = (input: ShrinkReportInput, style: Style): string => {
-  const { guarantee, predicate, after, necessary, cause } = input
+  const { guarantee, predicate, after, necessary } = input
   const { paint } = style
   const faultLines = necessary.flatMap(({ fault, without }) => [
     ...indented(2, fault, style),
     ...indented(4, `without this fault: ${without}`, style, paint.dim),
   ])
   return pageOf([
-    paint.strong(printable(`${after.plan.algorithm}: ${guarantee ?? predicate ?? ''}`)),
+    paint.strong(printable(`${after.plan.algorithm}, shrunk for ${guarantee ?? predicate ?? ''}`)),
     ...sizeTable(input, style),
     ...indented(0, certificate(input), style),
     ...(faultLines.length === 0 ? [] : ['faults:', ...faultLines]),
-    ...(cause === undefined ? [] : indented(0, `cause: ${cause}`, style)),
   ])
 }

@@ -102,7 +102,7 @@ describe('story', () => {
       plainStyle,
     )
     expect(text.split('\n').slice(0, 2)).toEqual([
-      ' true ms  c1 c2 co1 servers',
+      ' true ms  c1 c2 co1 holder',
       '   1      │  │  ×   c1        consul-2  grants the lock to client-1',
     ])
   })
@@ -110,7 +110,7 @@ describe('story', () => {
   it('shows what each client believes beside what the servers say', () => {
     expect(`\n${told(events)}`).toMatchInlineSnapshot(`
       "
-         true ms   own clock  c1 c2 servers
+         true ms   own clock  c1 c2 holder
            0                  │● │  ·         client-1  requests the lock: set NX →
                               │  │  ·                   redis-1…3: true (redis-1,
                               │  │  ·                   redis-2), no reply in time
@@ -132,8 +132,9 @@ describe('story', () => {
       15,301                  ▒● █  c2        client-1  writes 1 over 0
       15,302                  ▒● █  c2        client-1  beep �
 
-      █ believes it has the lock   ▒ still does after its lease expired   ║ paused
-      servers: lock holder, by their data
+      │ has no lock   █ believes it has the lock
+      ▒ still does after its lease expired   ║ paused   ● acts   ▶ fault
+      holder: who has the lock according to the servers (· nobody)
       "
     `)
   })
@@ -150,6 +151,7 @@ describe('story', () => {
     )
     expect(text.split('\n').filter((line) => line.includes('✗'))).toEqual([
       expect.stringContaining('writes 1 over 0'),
+      '✗ part of a violation',
     ])
   })
 
@@ -176,13 +178,14 @@ describe('story', () => {
     ]
     expect(`\n${told(cut)}`).toMatchInlineSnapshot(`
       "
-       true ms  c1 c2 servers
+       true ms  c1 c2 holder
          0      │  │╎ ·       ▶ client-2 | redis-5 cut for 100 ms
          1      │● │╎ ·         client-1  before
        100      │  │  ·       ▶ client-2 is no longer partitioned from redis-5
        101      │● │  ·         client-1  after
 
-      ╎ partitioned   servers: lock holder, by their data
+      │ has no lock   ╎ partitioned   ● acts   ▶ fault
+      holder: who has the lock according to the servers (· nobody)
       "
     `)
   })

@@ -2,7 +2,7 @@
 
 import { numeral } from '#checkers'
 import { withShortLists } from '../../engine/requests/nodes-text.ts'
-import { distinctTimes, withShortTimes } from '../../engine/plan/time-words.ts'
+import { withShortTimes } from '../../engine/plan/time-words.ts'
 import { listed, wrap } from '../../engine/plan/wrap.ts'
 import { stateAt } from '../../explain/story/board.ts'
 import type { Row } from '../../explain/story/rows.ts'
@@ -11,7 +11,7 @@ import type { Clash, Story } from '../../explain/story/story.ts'
 import { signed, signOfViolated } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
 import { jobTableOf } from './job-story-text.ts'
-import { indented, pageOf, printable, roomBehind, same } from './style.ts'
+import { indented, pageOf, plainPaint, printable, roomBehind, same } from './style.ts'
 import type { Glyphs, Style } from './style.ts'
 
 const COLUMNS_MAX = 8
@@ -92,6 +92,7 @@ const abridged = (rows: readonly Row[], isMarked: (row: Row) => boolean): (Row |
 }
 
 const LEGEND = [
+  ['idle', 'has no lock'],
   ['believes', 'believes it has the lock'],
   ['expired', 'still does after its lease expired'],
   ['doubt', 'has voted yes and is in doubt'],
@@ -101,16 +102,34 @@ const LEGEND = [
 ] as const satisfies readonly (readonly [keyof Glyphs, string])[]
 
 /** The signs that occur, with their meaning. */
-const legend = ({ about, rows }: Story, nodes: readonly string[], style: Style): string[] => {
+const legend = (
+  { about, rows }: Story,
+  clashes: readonly Clash[],
+  nodes: readonly string[],
+  style: Style,
+): string[] => {
   const states = rows.flatMap(({ board }) => board.nodes.filter(({ node }) => nodes.includes(node)))
-  const shown = new Set<string>(states.flatMap(({ belief, health }) => [BELIEFS[belief], health]))
+  const shown = new Set<string>([
+    'idle',
+    ...states.flatMap(({ belief, health }) => [BELIEFS[belief], health]),
+  ])
   const parts = [
     ...LEGEND.filter(([name]) => shown.has(name)).map(
       ([name, meaning]) => `${style.glyphs[name]} ${meaning}`,
     ),
+    `${style.glyphs.acts} acts`,
+    ...(rows.some(({ tone }) => tone === 'fault') ? [`${style.glyphs.fault} fault`] : []),
+    ...new Set(
+      rows.flatMap((row) => {
+        const sign = clashSign(row, clashes)
+        return sign === undefined
+          ? []
+          : `${signed(sign, { ...style, paint: plainPaint })} part of a violation`
+      }),
+    ),
     about === 'commit'
       ? 'decided: outcome of the latest transaction'
-      : 'servers: lock holder, by their data',
+      : `holder: who has the lock according to the servers (${style.glyphs.nobody} nobody)`,
   ]
   return wrap(listed(parts, '\u00A0\u00A0'), style.columns).map((line) =>
     style.paint.dim(line.trimEnd()),
@@ -148,10 +167,7 @@ const layoutOf = (
   const wholeColumns = Math.max(4, numeral(Math.floor(lastMs)).length + (hasSign ? 1 : 0))
   const isWide = style.columns >= WIDE_COLUMNS
   const fractionColumns = isWide ? FRACTION_COLUMNS : 0
-  const short = story.isBrief ? distinctTimes(rows.map(({ atMs }) => atMs)) : undefined
-  const timeColumns = short
-    ? Math.max(4, ...short.map(({ length }) => length))
-    : wholeColumns + fractionColumns
+  const timeColumns = wholeColumns + fractionColumns
   const ownClocks =
     style.columns >= OWN_CLOCK_COLUMNS && rows.some(({ wallMs }) => wallMs !== undefined)
   const longest = (texts: readonly string[]): number =>
@@ -164,15 +180,13 @@ const layoutOf = (
     boardColumns: headings.join('').length + grantColumns + 3,
     actorColumns: isWide ? Math.min(16, longest(rows.map(({ actor }) => actor)) + 2) : 0,
     head: [
-      (short ? 'time' : isWide ? 'true ms' : 'ms').padStart(timeColumns),
+      (isWide ? 'true ms' : 'ms').padStart(timeColumns),
       ...(ownClocks ? ['  ', 'own clock'.padStart(timeColumns)] : []),
       '  ',
       ...headings,
-      about === 'commit' ? 'decided' : 'servers',
+      about === 'commit' ? 'decided' : 'holder',
     ].join(''),
     lead({ atMs, wallMs }: Row): string {
-      if (short)
-        return `${short[rows.findIndex((row) => row.atMs === atMs)]?.padStart(timeColumns)}  `
       const own =
         wallMs === undefined
           ? ' '.repeat(timeColumns)
@@ -193,7 +207,7 @@ const layoutOf = (
 }
 
 /** What happened in a row, without the name of the acting node. */
-export const rowText = ({ text, source, times, untilMs }: Row): string => {
+const rowText = ({ text, source, times, untilMs }: Row): string => {
   const line = source === undefined ? '' : ` (${source})`
   const repeated = times === 1 ? '' : ` (${numeral(times)} times, until ${numeral(untilMs)})`
   return printable(`${text}${line}${repeated}`)
@@ -253,9 +267,8 @@ const boardTableOf = (story: Story, clashes: readonly Clash[], style: Style) => 
   const layout = layoutOf(story, clashes, style)
   return {
     ...layout,
-    linesOf: (row: Row, sign: Sign | undefined) =>
-      rowLines(story.isBrief ? briefRow(row) : row, sign, layout, style),
-    below: [...(story.isBrief ? [] : ['']), ...legend(story, layout.nodes, style)],
+    linesOf: (row: Row, sign: Sign | undefined) => rowLines(row, sign, layout, style),
+    below: ['', ...legend(story, clashes, layout.nodes, style)],
   }
 }
 
@@ -268,7 +281,7 @@ const partsOf = (story: Story, style: Style, guarantees?: readonly string[]) => 
   const clashing = (row: Row): Sign | undefined => clashSign(row, clashes)
   const layout =
     story.about === 'operation'
-      ? { ...jobTableOf(story, style), below: [] }
+      ? { ...jobTableOf(story, style, clashing), below: [] }
       : boardTableOf(story, clashes, style)
   const lines = abridged(story.rows, (row) => clashing(row) !== undefined).flatMap((row) =>
     typeof row === 'number'
@@ -284,7 +297,3 @@ export const storyText = (story: Story, style: Style, guarantees?: readonly stri
   const { table, below } = partsOf(story, style, guarantees)
   return pageOf([...table, ...below])
 }
-
-/** The same without the legend, for a screen that has no room for it. */
-export const eventTable = (story: Story, style: Style): string =>
-  pageOf(partsOf(story, style).table)

@@ -59,6 +59,8 @@ export interface Style {
   readonly paint: Paint
   readonly glyphs: Glyphs
   readonly columns: number
+  /** The height of the terminal; undefined in a pipe. */
+  readonly rows?: number | undefined
 }
 
 /** No colour. */
@@ -155,6 +157,20 @@ export const indented = (
   colour: Colour = same,
 ): string[] => hanging(' '.repeat(spaces), text, style, colour)
 
+const LABEL_COLUMNS = 7
+
+/** A text after a label such as `fix:`. */
+export const labelled = (label: string, text: string, style: Style, colour?: Colour): string[] =>
+  hanging(style.paint.dim(label.padEnd(LABEL_COLUMNS)), text, style, colour)
+
+/** A command or a path after its label. It is never wrapped, so that it can be copied. */
+export const commandAfter = (
+  label: string,
+  command: string | undefined,
+  { paint }: Style,
+): string[] =>
+  command === undefined ? [] : [`${paint.dim(label.padEnd(LABEL_COLUMNS))}${printable(command)}`]
+
 /** Lines as one text. */
 export const pageOf = (lines: readonly string[]): string =>
   lines.map((line) => `${line}\n`).join('')
@@ -164,12 +180,41 @@ const LINES_MAX = 23
 /** A long plan in the command below a report must not cost the story its events. */
 const COMMAND_LINES_MAX = 2
 
-/** Whether a page fits on one screen. Its last line is a command. */
-export const fitsScreen = (page: string, { columns }: Style): boolean => {
-  const heights = page
+const heightsOf = (page: string, columns: number): number[] =>
+  page
     .trimEnd()
     .split('\n')
     .map((line) => Math.max(1, Math.ceil(stripVTControlCharacters(line).length / columns)))
+
+/** Whether a page fits on one screen. Its last line is a command. */
+export const fitsScreen = (page: string, { columns }: Style): boolean => {
+  const heights = heightsOf(page, columns)
   const command = Math.min(COMMAND_LINES_MAX, heights.pop() ?? 0)
   return heights.reduce((sum, lines) => sum + lines, command) <= LINES_MAX
+}
+
+/** Whether the first line of a page scrolls out of this terminal. */
+export const scrolls = (page: string, { columns, rows = Infinity }: Style): boolean =>
+  heightsOf(page, columns).reduce((sum, lines) => sum + lines) >= rows
+
+/**
+ * The first of these versions of a page that fits on one screen, if need be without its empty lines. If none does, the first of which
+ * all but the opening paragraph fits; otherwise the first.
+ */
+export const fitted = (versions: Iterable<readonly string[]>, style: Style): string => {
+  const pages: (readonly [opening: string, rest: string])[] = []
+  const fitting = (page: string) =>
+    [page, page.replaceAll('\n\n', '\n')].find((one) => fitsScreen(one, style))
+  for (const lines of versions) {
+    const page = pageOf(lines).replaceAll(/\n\n+/g, '\n\n')
+    const whole = fitting(page)
+    if (whole !== undefined) return whole
+    const end = page.indexOf('\n\n') + 2
+    pages.push([page.slice(0, end), page.slice(end)])
+  }
+  const [best = pages[0]?.join('') ?? ''] = pages.flatMap(([opening, rest]) => {
+    const short = fitting(rest)
+    return short === undefined ? [] : opening + short
+  })
+  return best
 }

@@ -55,25 +55,30 @@ describe('the timeline of a run', () => {
     if ('skip' in plan) throw new Error(plan.skip)
     const input = { ...recorded(plan), repeat: repeatLine(plan, request), docs: 'docs/' }
     expect(runTimeline(withAnswer(input), plainStyle)).toMatchInlineSnapshot(`
-      "✗ redlock: client-1 was paused for 15 s, longer than its lease; then it
-        overwrote the value that client-2 had written
+      "✗ mutual exclusion  violated: two clients worked at once; the lock only claims
+                          that valid leases never overlap, which held
+      · fencing           not offered: the lock issues no tokens
+      ✓ liveness          held, as the lock claims: a free lock was granted in time
+      ~ lost-update       violated, but not claimed: the counter ended up wrong
 
+      ✗ redlock violates mutual exclusion: client-1 was paused for 15 s, longer than
+        its lease; then it overwrote the value that client-2 had written. This is a
+        known limitation of such locks (late).
       lock      █ client-1 ██████████████·········█client-2█···············
       client-1  █ has it █║█ paused 15 s ▒ still believes it ▒▒▒▒▒▒▒▒▒▒▒║▒▒▒
       client-2  ──────────────────────────────────█ has it █──────────────│
       data      ─ 0 ────────────────────────────────────────▼─ 1 ─────────✗─ 1, not 2
-                1  2      3              4        5         6             7
-      1   2 ms    client-1  gets the lock, valid until 9.9 s
-      2   3 ms  ✗ client-1  reads 0
-      3 504 ms  ▶ client-1 is paused for 15 s
-      4   10 s    redis-2   the lease of client-1 expires
-      5   11 s    client-2  gets the lock too, valid until 20.9 s
-      6   12 s  ✗ client-2  writes 1 over 0
-      7 15.5 s  ✗ client-1  writes 1 over 1
-
-      ✓ held: exclusion/service, exclusion/validity, deadlock-freedom, ownership
-      ~ violated, but not guaranteed by redlock: exclusion/belief, lost-update
-      ✗ violated: exclusion/effect
+                1  2      3              4        5         6           7 8
+                2 ms      504 ms         10 s     11 s      12 s        15.5 s
+      steps: ▶ is an injected fault, ✗ is the violation
+      1     2 ms    client-1  gets the lock, valid until 9.9 s
+      2     3 ms    client-1  reads 0
+      3   504 ms  ▶ client-1 is paused for 15 s
+      4     10 s    redis-2   the lease of client-1 expires
+      5     11 s    client-2  gets the lock too, valid until 20.9 s
+      6     12 s    client-2  writes 1 over 0
+      7 15.504 s  ▶ client-1  resumes, unaware of the pause
+      8 15.506 s  ✗ client-1  writes 1 over 1
       fix:   redlock has no fencing tokens; use a lock that has them, such as
              zk-sequential or etcd-mutex, and let the store check them
       try:   npx locksim run zk-sequential --scenario gc-pause --seed 42 --fencing all

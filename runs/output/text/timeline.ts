@@ -6,11 +6,13 @@ import { keysShown } from '../../explain/story/picture/job-spans.ts'
 import { drawPicture } from '../../explain/story/picture/picture.ts'
 import type { Picture } from '../../explain/story/picture/picture.ts'
 import { nodesShown, serversShown } from '../../explain/story/picture/shown-nodes.ts'
+import { stepsOf } from '../../explain/story/steps.ts'
 import { storyStyleOf } from '../../explain/story/story-styles.ts'
 import type { Story } from '../../explain/story/story.ts'
 import { jobTableOf } from './job-story-text.ts'
-import { briefPage } from './run-brief.ts'
+import { runBrief } from './run-brief.ts'
 import type { RunReportInput } from './run-report.ts'
+import { legendLines } from './steps-text.ts'
 import { briefRow, clashSign, rowLines } from './story-text.ts'
 import { pageOf, printable } from './style.ts'
 import type { Style } from './style.ts'
@@ -89,7 +91,10 @@ const lanesText = (picture: Picture, { rows }: Story, leftOut: number, style: St
 }
 
 /** The sentences, with their numbers on the axis. */
-const sentencesText = ({ rows, clashes, nodes }: Story, style: Style): string => {
+const sentencesText = (story: Story, style: Style): string => {
+  const { rows, clashes, nodes } = story
+  const steps = stepsOf(story)
+  const signs = rows.map((row, index) => steps[index]?.isHarm && clashSign(row, clashes))
   const lengthOf = (texts: readonly string[]): number =>
     Math.max(...texts.map(({ length }) => length))
   const numberColumns = String(rows.length).length
@@ -103,17 +108,20 @@ const sentencesText = ({ rows, clashes, nodes }: Story, style: Style): string =>
     actorColumns: lengthOf(rows.map(({ actor }) => actor)) + 2,
     board: () => '',
   }
-  return pageOf(
-    rows.flatMap((row, index) => {
+  return pageOf([
+    ...legendLines({ steps, sign: signs.find(Boolean) }, style),
+    ...rows.flatMap((row, index) => {
       const number = style.paint.strong(String(index + 1).padStart(numberColumns))
       const lead = (): string => `${number} ${times[index]?.padStart(timeColumns)}  `
-      return rowLines(briefRow(row), clashSign(row, clashes), { ...layout, lead }, style)
+      return rowLines(briefRow(row), signs[index], { ...layout, lead }, style)
     }),
-  )
+  ])
 }
 
 const requestsText = (story: Story, style: Style): string => {
-  const { head, linesOf } = jobTableOf(story, { ...style, columns: style.columns - 3 })
+  const { head, linesOf } = jobTableOf(story, { ...style, columns: style.columns - 3 }, (row) =>
+    clashSign(row, story.clashes),
+  )
   const lines = story.rows.flatMap((row, index) =>
     linesOf(row, clashSign(row, story.clashes)).map(
       (line, at) => `${style.paint.strong(String(at === 0 ? index + 1 : '').padStart(2))} ${line}`,
@@ -122,7 +130,7 @@ const requestsText = (story: Story, style: Style): string => {
   return pageOf([`   ${style.paint.dim(head)}`, ...lines])
 }
 
-/** The timeline of a run, on one screen. */
+/** The timeline of a run. */
 export const runTimeline = (input: RunReportInput, style: Style): string => {
   const picture = drawPicture(input, input.story)
   const show = (highlights: Story, leftOut: number): string => {
@@ -131,5 +139,5 @@ export const runTimeline = (input: RunReportInput, style: Style): string => {
     return leftOut === OPTIONAL ? text.trimEnd() : text
   }
   const rows = storyStyleOf(input.story.setup).keyMoments
-  return briefPage(input, { show, rows, optional: OPTIONAL }, style)
+  return runBrief(input, style, { show, rows, optional: OPTIONAL })
 }

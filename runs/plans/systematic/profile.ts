@@ -24,7 +24,7 @@ export const profileSchema = v.object({
   afterCrashMs: measured,
   /** For a quorum: whether a client gets the lock while a minority of the servers is down. */
   survivesMinority: v.exactOptional(v.boolean('true or false')),
-  /** The error with which its own code ended a process in a fixed run; null if it never did. */
+  /** The error with which its own code ended a process in a systematic run; null if it never did. */
   endsProcess: v.exactOptional(v.nullable(v.string('a string, or null'))),
   /** Whether real code can report a lost lock: by `lost`, a signal, or as a leader. */
   takesLost: v.exactOptional(v.boolean('true or false')),

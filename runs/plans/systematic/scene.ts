@@ -1,4 +1,4 @@
-/** A scene: one fixed run, in which each client follows a script. */
+/** A scene: one systematic run, in which each client follows a script. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { AnyFaultPlan } from '#sim'
@@ -97,7 +97,7 @@ export const FIXED_EVENTS_MAX = 40_000
 /** Enough for a few brief jobs. */
 const BRIEF_EVENTS_MAX = 1_500
 
-/** The events of a fixed run. Few if a wait for the lease would be cut off in any case. */
+/** The events of a systematic run. Few if a wait for the lease would be cut off in any case. */
 export const fixedEventsOf = ({ realCode }: AnyAlgorithm): number =>
   realCode?.observed.whyOutlastsRuns === undefined ? FIXED_EVENTS_MAX : BRIEF_EVENTS_MAX
 

@@ -1,7 +1,7 @@
 /** What a module of real code may export: its functions, and its settings. */
 
 import * as v from 'valibot'
-import { claimableGuarantees } from '#checkers'
+import { claimableGuarantees, withGroups } from '#checkers'
 import { acceptsSchema } from '../../engine/run/accepted-limits.ts'
 import { earlySchema } from '../node/loader/early-settings.ts'
 import { didYouMean, InputError } from '../../engine/plan/errors.ts'
@@ -9,10 +9,11 @@ import { explainIssue } from '../../engine/plan/issues.ts'
 import { isAlgorithmName, NAME_EXPECTED } from '../../engine/plan/names.ts'
 import { statedSchema } from '../../engine/plan/plan.ts'
 
+const GUARANTEES = withGroups(claimableGuarantees)
+
 const guarantee = v.picklist(
-  claimableGuarantees,
-  ({ input }) =>
-    `a guarantee${typeof input === 'string' ? didYouMean(input, claimableGuarantees) : ''}`,
+  GUARANTEES,
+  ({ input }) => `a guarantee${typeof input === 'string' ? didYouMean(input, GUARANTEES) : ''}`,
 )
 
 const claim = v.union([

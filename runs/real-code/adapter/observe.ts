@@ -1,5 +1,6 @@
 /** Observes in runs without faults what a module does not declare: the servers, the place and the lease of its lock, and renewal. */
 
+import { membersOf } from '#checkers'
 import { SimulationError } from '#sim'
 import { HINTS } from '../../engine/endings/hints.ts'
 import { InputError } from '../../engine/plan/errors.ts'
@@ -139,7 +140,9 @@ export const unobservedLock = (file: string, declared: Declared, base: Exported)
     leaseMs: declared.leaseMs ?? Infinity,
     renews: declared.renews ?? false,
     sharesProcess: declared.sharesProcess ?? true,
-    claims: declared.claims as RealLock['claims'],
+    claims: declared.claims.flatMap(({ guarantee, from }) =>
+      membersOf(guarantee).map((name) => ({ guarantee: name, from })),
+    ) as RealLock['claims'],
   }
 }
 

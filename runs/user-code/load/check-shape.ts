@@ -2,7 +2,7 @@
 
 import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
-import { claimableGuarantees } from '#checkers'
+import { claimableGuarantees, withGroups } from '#checkers'
 import * as v from 'valibot'
 import { acceptsSchema } from '../../engine/run/accepted-limits.ts'
 import { didYouMean, InputError } from '../../engine/plan/errors.ts'
@@ -55,7 +55,7 @@ const base = {
   useWhen: v.optional(v.string('a sentence')),
   claims: v.array(
     v.looseObject({
-      guarantee: known('a guarantee', claimableGuarantees),
+      guarantee: known('a guarantee', withGroups(claimableGuarantees)),
       from: text('the source of the claim'),
     }),
     'a list of { guarantee, from }; an empty one if it claims nothing',

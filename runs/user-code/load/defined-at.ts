@@ -19,7 +19,7 @@ import type {
   Protocol,
 } from '#algorithms'
 import { withClaimNames } from '../../engine/plan/old-names.ts'
-import type { OldClaim } from '../../engine/plan/old-names.ts'
+import type { GroupClaim, OldClaim } from '../../engine/plan/old-names.ts'
 import { isLoaded, referenceOf } from '../../engine/plan/loaded.ts'
 import { commandLine } from '../../engine/plan/repeat.ts'
 import { sparsePlan } from '../../engine/plan/sparse.ts'
@@ -39,7 +39,7 @@ const remembered = <Defined extends object>(defined: Defined, by: (...args: neve
 type Written<Definition extends { readonly claims: readonly Claim[] }> = Omit<
   Definition,
   'claims'
-> & { readonly claims: readonly (Claim | OldClaim)[] }
+> & { readonly claims: readonly (Claim | GroupClaim | OldClaim)[] }
 
 /** Defines a lock, and infers the types of `me`, `held` and `parameters` for its methods. */
 export const defineAlgorithm = <

@@ -2,11 +2,12 @@
 
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { membersOf } from '#checkers'
 import { didYouMean, InputError } from '../../engine/plan/errors.ts'
 import { weigh } from '../../engine/run/outcome.ts'
-import { guaranteesOf } from '../../engine/workloads/index.ts'
 import { importModule } from './import.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
+import { askableOf } from '../../engine/workloads/index.ts'
 import { refuseClientImport } from './client-import.ts'
 
 /** A condition on the result of a run. */
@@ -20,15 +21,17 @@ type Predicate = (result: RunResult) => boolean
  */
 export const guaranteeOf = (result: RunResult, asked: string | undefined): string | undefined => {
   const weighed = weigh(result.algorithm, result.verdicts)
-  const broken = [...weighed.broken, ...weighed.undocumented].map(({ guarantee }) => guarantee)
+  const broken: readonly string[] = [...weighed.broken, ...weighed.undocumented].map(
+    ({ guarantee }) => guarantee,
+  )
   if (asked === undefined) return broken[0]
-  const known: readonly string[] = guaranteesOf(result.algorithm)
+  const known: readonly string[] = askableOf(result.algorithm)
   if (!known.includes(asked)) {
     throw new InputError(
       `--guarantee: there is no guarantee "${asked}"${didYouMean(asked, known)}; expected one of ${known.join(', ')}`,
     )
   }
-  return broken.find((guarantee) => guarantee === asked)
+  return membersOf(asked).find((guarantee) => broken.includes(guarantee))
 }
 
 const messageOf = (error: unknown): string =>

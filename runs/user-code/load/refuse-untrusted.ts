@@ -18,7 +18,7 @@ export interface Consent {
 export class UntrustedError extends InputError {}
 
 /** Why a module must not be loaded; undefined if it may be, or does not exist, which is reported when it is loaded. */
-const objectionTo = (path: string): string | undefined => {
+export const objectionTo = (path: string): string | undefined => {
   if (!existsSync(path)) return undefined
   const file = realPath(path)
   if (file === undefined) return 'its real path is unknown'

@@ -75,7 +75,8 @@ const git = (
   }
 }
 
-const attempt = (folder: string, words: readonly string[]): string | undefined => {
+/** The output of Git; undefined if it fails. */
+export const tryGit = (folder: string, words: readonly string[]): string | undefined => {
   try {
     return git(folder, words)
   } catch {
@@ -89,14 +90,14 @@ const NAMES = algorithms.map(({ name }) => name)
 const NAME_A_COPY = 'name a file with the old version'
 
 const commitOf = (root: string, revision: string): string => {
-  const found = attempt(root, ['rev-parse', '--verify', '--quiet', `${revision}^{commit}`])
+  const found = tryGit(root, ['rev-parse', '--verify', '--quiet', `${revision}^{commit}`])
   if (found !== undefined) return found.trim()
-  if (attempt(root, ['rev-list', '--all', '--max-count=1']) === '') {
+  if (tryGit(root, ['rev-list', '--all', '--max-count=1']) === '') {
     throw new InputError(
       `there is no commit in this repository yet; commit the lock before you change it, or ${NAME_A_COPY}`,
     )
   }
-  const isShallow = attempt(root, ['rev-parse', '--is-shallow-repository'])?.trim() === 'true'
+  const isShallow = tryGit(root, ['rev-parse', '--is-shallow-repository'])?.trim() === 'true'
   throw new InputError(
     `there is no Git revision "${revision}"${didYouMean(revision, NAMES)}${
       isShallow
@@ -221,7 +222,7 @@ export const checkOut = (revision: string, reference: string): OldVersion => {
     existsSync(folder) ? join(realpathSync(folder), basename(file)) : file,
   )
   const inGit = module.replaceAll(sep, '/')
-  if (attempt(root, ['cat-file', '-e', `${commit}:${inGit}`]) === undefined) {
+  if (tryGit(root, ['cat-file', '-e', `${commit}:${inGit}`]) === undefined) {
     const earlier = earlierName(root, commit, inGit)
     const hint =
       earlier === undefined

@@ -1,9 +1,9 @@
 /** Finds the line of a model on the stack. Users find the built-in locks in the folder `algorithms` of the package, not in its bundles. */
 
 import { readFileSync } from 'node:fs'
-import { basename, isAbsolute, join } from 'node:path'
+import { basename, dirname, isAbsolute, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { PACKAGE_FOLDER } from '../../files/version.ts'
+import { isOwnCode, PACKAGE_FOLDER } from '../../files/version.ts'
 import { withoutTraps } from '../../user-code/traps/traps.ts'
 
 export type Frames = readonly NodeJS.CallSite[]
@@ -74,4 +74,17 @@ export const lineIn = (module: string | undefined): string | undefined => {
   if (module === undefined) return builtInLine(framesNow(FRAMES_MAX))
   const frame = framesNow(FRAMES_MAX).find((one) => fileOf(one) === module)
   return frame && `${basename(module)}:${frame.getLineNumber()}`
+}
+
+/** `at f (file:///home/me/my-lock.ts:12:5)`, with or without the function and the scheme. */
+const FRAME = /^ *at (?:.*\()?((?:file:\/\/|\/|[A-Za-z]:[\\/]).*?)(?:\?[^:]*)?:(\d+):\d+\)?$/gm
+
+/** The innermost line of a model in the text of a stack, also in a file that it imports, but not in a package. */
+export const lineInStack = (module: string, stack: string): string | undefined => {
+  for (const [, name = '', line] of stack.matchAll(FRAME)) {
+    const file = name.startsWith('file:') ? pathOfUrl(name) : name
+    if (file === module || !(isOwnCode(file) || /[\\/]node_modules[\\/]/.test(file)))
+      return `${withoutTraps(() => relative(dirname(module), file))}:${line}`
+  }
+  return undefined
 }

@@ -2,7 +2,7 @@
 
 import { SimulationError } from '#sim'
 import type { TraceEvent } from '#sim'
-import { filesOf } from '../../engine/plan/loaded.ts'
+import { filesOf, inModuleOf } from '../../engine/plan/loaded.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { run } from '../../engine/runner/runner.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
@@ -53,7 +53,7 @@ export const runPlans = async ({
   wantsOutline = false,
 }: PlansTask): Promise<PlansResult> => {
   const { lock, calls } = await lockOf(reference)
-  const algorithm = withReadOnlyViews(lock)
+  const algorithm = inModuleOf(lock, withReadOnlyViews(lock))
   const runs = plans.map((plan, index): PlanRun => {
     beginRun(index)
     const trace: TraceEvent[] | undefined = traced.includes(index) ? [] : undefined

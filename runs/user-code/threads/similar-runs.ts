@@ -3,6 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { isOperation } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
+import { isDefect } from '../../engine/endings/endings.ts'
 import { answerRun } from '../../explain/answer/run-answer.ts'
 import type { AnswerOptions, RunToAnswer } from '../../explain/answer/run-answer.ts'
 import { diagnose } from '../../explain/diagnosis/diagnose.ts'
@@ -11,6 +12,7 @@ import { findNearbySeed } from '../../plans/random/nearby-seed.ts'
 import { planFor } from '../../plans/random/request.ts'
 import { measureRow } from '../../plans/table/measure-row.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
+import { isScripted } from '../../engine/plan/work.ts'
 import { keepsPackages, keptOrFresh, sharedStateIn } from '../../engine/runner/kept-packages.ts'
 import { Runner } from '../../engine/runner/runner.ts'
 import { causeOf } from '../../explain/shrink/cause.ts'
@@ -18,7 +20,7 @@ import { closestHeld } from '../../explain/shrink/closest.ts'
 import { findShortCause } from '../../explain/shrink/short-cause.ts'
 import { breaks, failsWhere, shrink } from '../../explain/shrink/shrink-plan.ts'
 import type { ShrinkOptions } from '../../explain/shrink/shrink-plan.ts'
-import { runForStory } from '../../explain/story/rerun.ts'
+import { runForFailure } from '../../explain/story/failure-runs.ts'
 import { loadPredicate } from '../load/question.ts'
 
 /** The guarantee that must stay violated, or the module whose condition must stay true. */
@@ -37,18 +39,27 @@ export const SEARCHES = {
     ran: Parameters<typeof findShortCause>[1],
     guarantee: string,
   ) => findShortCause(new Runner(algorithm), ran, guarantee),
-  story: (algorithm: AnyAlgorithm, plan: Plan) => runForStory(plan, algorithm),
+  failure: runForFailure,
   async smallest(algorithm: AnyAlgorithm, plan: Plan, goal: ShrinkGoal, options: ShrinkOptions) {
     const fresh = new Runner(algorithm)
     if ('predicate' in goal)
       return shrink(fresh, plan, failsWhere(fresh, await loadPredicate(goal.predicate)), options)
     const guarantee = goal.guarantee as GuaranteeName
-    const named = isOperation(algorithm) ? diagnose({ runner: fresh, guarantee }, plan) : undefined
+    const found = diagnose({ runner: fresh, guarantee }, plan)
+    // Otherwise a defect could turn into a limit that every such lock has, which needs fewer faults.
+    const named = isOperation(algorithm) || isDefect(found?.ending.name) ? found : undefined
     const failsBy = (runner: Runner) =>
-      named ? endsLike({ runner, guarantee }, named.ending) : breaks(runner, guarantee)
+      named
+        ? endsLike({ runner, guarantee }, named.ending, { keepsRule: isScripted(plan) })
+        : breaks(runner, guarantee)
     const smallest = keptOrFresh((keeping) => {
       const runner = new Runner(algorithm, { keeping })
-      const shrunk = shrink(runner, named?.plan ?? plan, failsBy(runner), options)
+      const shrunk = shrink(
+        runner,
+        isOperation(algorithm) ? (named?.plan ?? plan) : plan,
+        failsBy(runner),
+        options,
+      )
       if (keepsPackages(runner) && !failsBy(fresh)(shrunk.plan)) throw sharedStateIn(algorithm)
       return shrunk
     })

@@ -30,7 +30,7 @@ const searched = new Map<string, readonly FailingRun[]>()
 
 const fixedFailures = ({ defects, limits }: Examined) => [...defects, ...limits]
 
-/** The failures in the fixed runs and the drawn runs of a campaign. Shrinking them would take most of its time. */
+/** The failures in the systematic runs and the drawn runs of a campaign. Shrinking them would take most of its time. */
 const searchFailures = (lock: AnyAlgorithm, version: Version): readonly FailingRun[] => {
   const options = optionsOf(version)
   const key = JSON.stringify([referenceOf(lock), options])

@@ -41,6 +41,8 @@ const CAUSES: Readonly<Record<string, readonly [RegExp, readonly string[]]>> = {
       'pg-rows.sim.mjs#flag',
       'semaphores-pg.sim.mjs#countsThenInserts',
       'schedulers.mjs#readsThenWrites',
+      'redbeat extend=any',
+      'zk-ephemeral',
     ],
   ],
   blindWrite: [
@@ -54,7 +56,6 @@ const CAUSES: Readonly<Record<string, readonly [RegExp, readonly string[]]>> = {
       'plain-del.sim.mjs',
       'redis-blind-delete',
       'redis-setnx-expire',
-      'redis-setnx-published',
       'memcached-add',
       'redlock-published',
       'zk-ephemeral',

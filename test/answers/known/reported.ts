@@ -51,7 +51,7 @@ const ON_POSTGRES: readonly Truth[] = [
     defects: 'not-renewed not-released granted-twice',
     also: 'ends-other without-lock',
     may: ANY,
-    fix: /keep its connection out of the pool/,
+    fix: /pool\.connect\(\), not pool\.query\(\)/,
   },
   { lock: 'pg-rows.sim.mjs#lease', ...OF_LEASE, fix: /tokens/ },
   { lock: 'pg-rows.sim.mjs#aged', ...OF_LEASE, fix: /tokens/ },
@@ -117,7 +117,7 @@ export const REPORTED: readonly Truth[] = [
     defects: 'not-released',
     limits: 'late cut-off',
     may: 'clock',
-    fix: /repeat the release until it is answered/,
+    fix: /release what a failed attempt may have got/,
   },
   { lock: 'etcd-resign.mjs#repaired', limits: 'late cut-off', may: 'clock forgets', fix: /tokens/ },
   {
@@ -250,7 +250,8 @@ export const REPORTED: readonly Truth[] = [
     also: 'without-lock',
     limits: 'late cut-off forgets failover',
     may: 'clock',
-    shows: /a second time .* reentrant-acquire .* only the inner grant .* reentrant-release/,
+    shows:
+      /reentrant-acquire .* expires .* reentrant-acquire .* finally executed: EVAL reentrant-release/,
     fix: /new random owner value/,
   },
   {
@@ -350,7 +351,7 @@ export const REPORTED: readonly Truth[] = [
     defects: 'ends-other not-renewed',
     also: 'nobody-gets-it',
     may: ANY,
-    fix: /only if it has your own owner value/,
+    fix: /compare the owner and delete in one step/,
   },
   {
     lock: 'zk-sequential-published',

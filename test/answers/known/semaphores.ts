@@ -30,7 +30,8 @@ const BROKEN: readonly (readonly [string, EndingName, RegExp | null])[] = [
 ]
 
 /** Tokens cannot protect data that several holders may write. */
-const LIMITS_WITHOUT_TOKENS = /^(?!.*token).*More than 2 jobs can still run at once/
+const LIMITS_WITHOUT_TOKENS =
+  /^(?!.*(?:→ fencing|a lock with) token).*More than 2 jobs can still run at once/
 
 export const SEMAPHORES: readonly Truth[] = [
   ...CORRECT_SEMAPHORES.map((lock) => ({ lock, shows: LIMITS_WITHOUT_TOKENS })),

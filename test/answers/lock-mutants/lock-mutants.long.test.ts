@@ -1,4 +1,4 @@
-/** All mutants of the real locks against the fixed runs of `check`. */
+/** All mutants of the real locks against the systematic runs of `check`. */
 
 import { describe, expect, it } from 'vitest'
 import { InputError } from '../../../runs/engine/plan/errors.ts'

@@ -3,7 +3,7 @@
 import { afterAll, describe, expect, it } from 'vitest'
 import { MUTATED_LOCKS, mutantsOf, recordedLock } from './lock-mutants.ts'
 
-/** Few random runs, so that the fixed runs and the profile have to do the work. */
+/** Few random runs, so that the systematic runs and the profile have to do the work. */
 const RUNS = 20
 
 /** For how many harmful mutants the report must point at the change. */

@@ -130,9 +130,9 @@ describe('the story of an operation', () => {
     expect(text).toMatch(inOrder('job 1 SELECT', 'job 2 SELECT', 'job 1 INSERT', 'job 2 INSERT'))
   })
 
-  it('says first that an invariant forgets unknown outcomes', async () => {
+  it('says above the headline that an invariant forgets unknown outcomes', async () => {
     const run = await tell('stories/stock.sim.mjs', [crash(9)])
-    expect(run.text.indexOf(`? ${FORGETS_UNKNOWN}`)).toBe(0)
+    expect(run.text.split(`? ${FORGETS_UNKNOWN}`)[1]).toMatch(/^\s✗ \S+ violates its invariant/)
     expect(drawPicture(run).headline.text.toLowerCase()).toBe(FORGETS_UNKNOWN)
   })
 
@@ -162,7 +162,7 @@ describe('the story of an operation', () => {
     })
     await locksim('run --plan plan.json --trust --trace trace.jsonl')
     const { out } = await locksim('show trace.jsonl')
-    expect(out).toMatch(/^✗ charge: job 1 crashed before "UPDATE invoice/)
+    expect(out).toMatch(/^✗ charge violates its invariant: job 1 crashed before "UPDATE invoice/m)
     expect(out).toMatch(/job 2 +POST payments\/charges → 200 \{"charges":2\} .*:20/)
   })
 })

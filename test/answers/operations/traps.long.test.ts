@@ -13,6 +13,7 @@ import { fuzzBrief } from '../../../runs/output/text/fuzz-brief.ts'
 import { plainStyle } from '../../../runs/output/text/style.ts'
 import { runTrial } from '../../../runs/engine/runner/trial.ts'
 import { checkersOf } from '../../../runs/engine/workloads/index.ts'
+import { widest } from '../../support/helpers/on-a-page.ts'
 
 const load = async (name: string): Promise<AnyAlgorithm> => {
   const reference = name.includes('#')
@@ -122,7 +123,8 @@ describe('the sweep finds', () => {
     const { found, exitCode, result, page, text } = await fuzzed(name)
     expect([found, exitCode, result.runs]).toEqual([expected, 1, 0])
     expect(text).not.toContain('no defect found')
-    expect(page.trimEnd().split('\n').length).toBeLessThanOrEqual(24)
+    expect(widest(page)).toBeLessThanOrEqual(80)
+    expect(page.match(/^ *[\d,]+ [ ▶✗⊘] /gm)?.length).toBeLessThanOrEqual(14)
   })
 
   it('as many pairs as it has time for, writes first', () => {
@@ -136,7 +138,7 @@ describe('a green result', () => {
   it('says what it assumes, and how much it has tested', async () => {
     const { text, result } = await fuzzed('atomic')
     expect(result.answer.warnings).toEqual([])
-    expect(text).toMatch(/^✓ traps: its invariant held in these runs/)
+    expect(text).toMatch(/^✓ invariant held: .* ✓ traps: its invariant held in these runs/)
     expect(text).toMatch(
       /jobs \d+ of \d+ returned.* 0 runs ended before the invariant longest pause 1,200 s/,
     )
@@ -167,8 +169,8 @@ it.each(['forgetsUnknown', 'countsEveryJob'])(
   async (name) => {
     const { text, exitCode } = await fuzzed(name)
     expect(exitCode).toBe(1)
-    expect(text).toMatch(/^. traps: the invariant may be wrong: .*'unknown'/)
-    expect(text).not.toContain('has a defect')
+    expect(text).toMatch(/\? the invariant may be wrong: .*'unknown' . traps violates/)
+    expect(text).not.toContain('is a defect')
   },
 )
 

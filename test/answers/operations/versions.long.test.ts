@@ -193,7 +193,7 @@ describe('the matchers on an operation', () => {
     expect(correct).toHold('invariant', FEW)
     expect(correct).toHold('progress', FEW)
     expect(await load(JOBS.interrupted, ACCEPTING)).toHold('invariant', FEW)
-    const story = /in a fixed run[^]*returned,\s+\d\s+counted[^]*your data go wrong/
+    const story = /returned,\s+\d\s+counted[^]*your data go wrong[^]*systematic\s+run/
     expect(() => expect(wrong).toHold('invariant', FEW)).toThrow(story)
     expect(() => expect(wrong).toBeNoWorseThan(correct, FEW)).toThrow(story)
   })
@@ -203,7 +203,7 @@ describe('the matchers on an operation', () => {
       check: 'ok === sum',
     })
     expect(() => expect(forgetful).toHold('invariant', FEW)).toThrow(
-      /Counterexample:\s+Note: the invariant may be wrong/,
+      /^\? the invariant may be wrong/,
     )
   })
 })

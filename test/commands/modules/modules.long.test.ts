@@ -153,7 +153,7 @@ describe('a lock in a project of its own', () => {
       [inside, ''],
     ] as const) {
       expect(locksim(from, `replay ${path}t.jsonl --trust`)).toMatchObject({ code: 1, err: '' })
-      expect(locksim(from, `show ${path}t.jsonl`).out).toContain('✗ my-lock: ')
+      expect(locksim(from, `show ${path}t.jsonl`).out).toContain('✗ my-lock violates ')
       const again = locksim(from, `run --plan ${path}plan.json --trust`)
       const module = from === inside ? '../my-lock.ts' : './my-lock.ts'
       // Nothing is installed here, so npx would ask the registry.

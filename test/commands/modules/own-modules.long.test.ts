@@ -100,8 +100,8 @@ describe('a path where a name goes', () => {
     const words = ['run', LOCK, '--scenario', 'gc-pause', '--seed', '7']
     const { code, out, err } = await locksim(words)
     expect({ code, err }).toEqual({ code: 1, err: '' })
-    expect(out).toMatch(/^✗ my-lock: /)
-    expect(out).toContain('✗ violated: exclusion/effect')
+    expect(out).toMatch(/^✗ my-lock violates mutual exclusion: /m)
+    expect(out).toMatch(/^✗ mutual exclusion +violated.*two clients worked at once/m)
     expect(lastLine(out)).toBe(`again: npx locksim ${words.join(' ')}`)
   })
 
@@ -168,7 +168,7 @@ describe('a path where a name goes', () => {
     expect(readFileSync(trace, 'utf8').split('\n')[0]).toContain('"algorithm":"../my-lock.ts"')
     const told = await locksim(['show', trace])
     expect(told).toMatchObject({ code: 0, err: '' })
-    expect(told.out).toMatch(/^✗ my-lock: /)
+    expect(told.out).toMatch(/^✗ my-lock violates mutual exclusion: /m)
     for (const path of [plan, trace]) {
       const again = await locksim(['replay', path])
       expect(again).toMatchObject({ code: 1, err: '' })

@@ -173,7 +173,7 @@ describe('a module that exports an object', () => {
     ['exports.cjs', `const redis = new (require('ioredis'))()\nmodule.exports = ${OBJECT}`],
   ])('%s is run', async (name, text) => {
     const { code, out } = await locksim(['run', written(name, text), '--scenario', 'calm'])
-    expect(out).toMatch(/^✓ \w+: held in this run /)
+    expect(out).toMatch(/^✓ \w+: held in this run /m)
     expect(code).toBe(0)
   })
 })

@@ -61,10 +61,10 @@ describe('jobs of one process', () => {
     }),
   ]
 
-  it('are named in the headline, and the fix names the token that they share', async () => {
+  it('are named in the first step, and the fix names the token that they share', async () => {
     const page = join(folder, 'shared.html')
     const { text } = await said(...overtaken(shared), '--html', page)
-    expect(text).toContain(`shared: ${JOBS}; `)
+    expect(text).toContain(` ms ${JOBS} `)
     expect(text).toContain('fix: keep the owner value with its hold')
     expect(readFileSync(page, 'utf8')).toContain('are jobs of one process')
     expect(readFileSync(page, 'utf8')).toContain('not in a variable or a map that holds share')

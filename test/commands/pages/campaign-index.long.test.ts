@@ -18,6 +18,7 @@ import { locksim } from '../../support/helpers/on-a-page.ts'
 import { barriersIn, chartTexts, collisionsIn } from '../../support/helpers/page-checks.ts'
 import { describePages } from '../../support/helpers/pages.ts'
 import { noShortcutsInTest } from '../../support/runner/shortcuts/shortcuts.ts'
+import { headlineIn } from '../../support/helpers/report-parts.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'locksim-index-'))
 afterAll(() => rmSync(root, { recursive: true, force: true }))
@@ -95,12 +96,12 @@ describePages('the index of a campaign', (pages) => {
 
   it('begins with the answer of the terminal and its fix, and ends with the coverage and the command', async () => {
     const page = await open('one')
-    expect(await page.locator('h1').innerText()).toBe(brief.split('\n')[0])
+    expect(await page.locator('h1').innerText()).toContain(headlineIn(brief))
     const fix = /^fix: +\w(.*)$/m.exec(brief)?.[1] ?? 'none'
     expect(await page.locator('.fix').first().innerText()).toContain(fix)
     expect(await page.locator('h2').allInnerTexts()).toEqual([
       'Defects of this lock',
-      'Limits of such locks',
+      'Known limitations of such locks',
       'Coverage (evidence, not proof)',
     ])
     for (const text of await page.locator('.fix').allInnerTexts()) expect(text).toContain('tried')

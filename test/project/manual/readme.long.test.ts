@@ -8,6 +8,7 @@ import { expectToWork, readersProject } from '../../support/helpers/follow-page.
 import { blocksOf } from '../../support/helpers/markdown.ts'
 import { beyondScreen } from '../../support/helpers/on-a-page.ts'
 import type { Ended, OutsideProject } from '../../support/helpers/outside-project.ts'
+import { belowVerdicts } from '../../support/helpers/report-parts.ts'
 
 const read = (...path: readonly string[]): string => readFileSync(join(...path), 'utf8')
 
@@ -39,7 +40,10 @@ describe('somebody who has followed the README', () => {
     expect([...COMMANDS.keys()]).toContain(question)
     const command = `${COMMANDS.get(question)} ${flags}`.trim()
     const { status, out, err } = followed.get(command) ?? project.shell(command)
-    expect([err, beyondScreen(out)]).toEqual(['', []])
+    expect(err).toBe('')
+    // No step of a defect and no accepted failure is dropped to fit the screen.
+    const mayBeLonger = /This is a defect|green check accepts/.test(unwrapped(out))
+    expect(mayBeLonger ? [] : beyondScreen(belowVerdicts(out))).toEqual([])
     return { status, text: unwrapped(out) }
   }
 
@@ -51,7 +55,9 @@ describe('somebody who has followed the README', () => {
   }
 
   it('has seen what to change', () => {
-    expect(ask('what do I change?').text).toMatch(/^✗ lock has a defect: .* fix: /)
+    expect(ask('what do I change?').text).toMatch(
+      / ✗ lock violates ownership: .* This is a defect\. .* fix: /,
+    )
   })
 
   it('has seen the profile of the repaired lock, and the line that accepts its limits', () => {
@@ -63,7 +69,9 @@ describe('somebody who has followed the README', () => {
 
   it('has recorded the lock without a warning', () => {
     const { text } = ask('how do I keep it?')
-    expect(text).toMatch(/^\.\/lock\.sim\.ts is recorded: .* ✓ held in 200 runs: .*ownership/)
+    expect(text).toMatch(
+      /^\.\/lock\.sim\.ts is recorded: .* ✓ liveness held.* A green check accepts that the lock fails when /,
+    )
     expect(text).not.toContain('better fix')
   })
 
@@ -91,22 +99,22 @@ describe('somebody who has followed the README', () => {
   it('learns that the repair has helped', () => {
     commitAndEdit(DEFECTIVE, repaired)
     const { status, text } = ask('did it help?', DIFF_FLAGS)
-    expect(text).toMatch(/^✓ lock is no worse than HEAD .* no longer has the defect ends-other/)
+    expect(text).toMatch(/^✓ lock is no worse than HEAD .* no longer has a defect \(a request ends/)
     expect(status).toBe(0)
   })
 
   it('learns that undoing it makes the lock worse', () => {
     commitAndEdit(repaired, DEFECTIVE)
     const { status, text } = ask('did it help?', DIFF_FLAGS)
-    expect(text).toMatch(/^✗ lock is worse than HEAD: it has the defect ends-other/)
+    expect(text).toMatch(/^✗ lock is worse than HEAD: it has a defect \(a request ends/)
     expect(status).toBe(1)
   })
 
   it('gets a page to show the team', () => {
     project.write('lock.ts', repaired)
     const { text } = ask('what do I show my team?', '--runs 20 --out found --workers 1')
-    const answer = 'lock: no defect found in its code, but such locks have limits.'
-    expect(text).toMatch(new RegExp(`^! ${answer} .* html: report/index.html `))
+    const answer = 'lock: no defect found in its code, but such locks have known limitations.'
+    expect(text).toMatch(new RegExp(` ! ${answer} .* html: report/index.html `))
     expect(read(project.folder, 'report/index.html')).toContain(answer)
   })
 })
@@ -116,7 +124,7 @@ it('somebody who has changed a copy of Redlock as in the README sees the defect,
   onTestFinished(() => project.remove())
   const ended = expectToWork(project, 'README.md', 'Try your own variant')
   expect(ended.get('npx locksim check counterexamples')?.out).toMatch(
-    /new defect.*my-lock\.ts:\d+/s,
+    /This is a\s+defect.*edit: +\.\/my-lock\.ts:\d+/s,
   )
-  expect([...ended.values()].at(-1)?.out).toMatch(/^✗ my-lock: /)
+  expect([...ended.values()].at(-1)?.out).toMatch(/^✗ my-lock violates mutual exclusion: /m)
 })

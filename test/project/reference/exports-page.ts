@@ -30,7 +30,7 @@ const GROUPS: Readonly<Record<string, string>> = {
     RunOptions RunResult Outcome Choice Stream Recording TraceEvent FactEvent`,
   'Check guarantees': `
     defineChecker checkers lockCheckers commitCheckers operationCheckers
-    Checker Judgement RunHeader RunEnd SharedHistory Verdict VerdictName Witness GuaranteeName`,
+    Checker Judgement RunHeader RunEnd SharedHistory Verdict VerdictName Witness GuaranteeName AskedGuarantee`,
   'Find and shrink counterexamples': `
     fuzz fuzzHere diff plansFor runCampaign shrink breaks failsWhere weakenings necessaryFaults causeOf closestHeld auditDeterminism
     FuzzRequest FuzzResult ViolatedGuarantee Coverage DiffRequest DiffResult FoundDifference PlanOptions PlanSource RunRange CampaignSum

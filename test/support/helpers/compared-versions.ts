@@ -14,7 +14,7 @@ import { unwrapped } from '../../answers/answer-of.ts'
 import { onAPage } from './on-a-page.ts'
 import { typedFor } from './typed-line.ts'
 
-/** Confirms what the fixed runs show, what could fail the comparison, and the endings in `read`. A search confirms everything, and makes the deeper runs. */
+/** Confirms what the systematic runs show, what could fail the comparison, and the endings in `read`. A search confirms everything, and makes the deeper runs. */
 export const diffOn = async (
   references: readonly string[],
   flags: string,

@@ -1,4 +1,4 @@
-/** What `check` makes of an edit by the first level of its fixed runs, without a folder or a random run. */
+/** What `check` makes of an edit by the first level of its systematic runs, without a folder or a random run. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import {

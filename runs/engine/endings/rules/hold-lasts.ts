@@ -41,7 +41,7 @@ const afterSignal = ({ setup }: FailedRun, { end, hold, revoked }: LostGrant): L
   return end === 'expired' && setup.renews ? early('heartbeat-ends', what, hint) : undefined
 }
 
-const expired = (run: FailedRun, lost: LostGrant, after: string): Loss => {
+const expired = (run: FailedRun, lost: LostGrant, after: string | undefined): Loss => {
   const { client, grantedMs = 0 } = lost.hold
   // An error before the grant has not hit a renewal.
   if (
@@ -60,7 +60,10 @@ const expired = (run: FailedRun, lost: LostGrant, after: string): Loss => {
   return {
     name: 'not-renewed',
     way: 'no-renewal',
-    text: `${client} loses the lock ${after} into its work`,
+    text:
+      after === undefined
+        ? `${client} begins its work after its lock has expired`
+        : `${client} loses the lock ${after} into its work`,
     hint: run.setup.renews ? HINTS.renewEveryHold : undefined,
     declaration: isGuess ? NOT_RENEWING : undefined,
   }
@@ -75,7 +78,8 @@ const wrapperHint = (run: FailedRun, afterMs: number): Hint | undefined => {
 const lossOf = (run: FailedRun, lost: LostGrant, revoked: Revoked): Loss | undefined => {
   const { client, enteredMs = revoked.atMs } = lost.hold
   const after = roundedDuration(Math.max(0, revoked.atMs - enteredMs))
-  if (lost.end === 'expired') return expired(run, lost, after)
+  if (lost.end === 'expired')
+    return expired(run, lost, revoked.atMs < enteredMs ? undefined : after)
   if (lost.end === 'session') {
     return {
       name: 'not-renewed',

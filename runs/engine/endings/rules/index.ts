@@ -20,7 +20,7 @@ import { workEnds } from './work-ends.ts'
 import { readsLatest } from './reads-latest.ts'
 
 /** The first rule that is broken names a defect, so the more specific ones come first. */
-const RULES: readonly Rule[] = [
+export const RULES: readonly Rule[] = [
   serverClock,
   oneHolder,
   handsOff,

@@ -1,7 +1,7 @@
 /** The contract of a rule: what every correct lock does, judged on the holds that the facts fold to. */
 
 // Rules see no traffic, so they cost nothing in runs that hold; the evidence comes from one more
-// run with a full trace. A rule needs a violated guarantee, which is why the fixed runs have a
+// run with a full trace. A rule needs a violated guarantee, which is why the systematic runs have a
 // rival that asks for the lock.
 
 import type { GuaranteeName } from '#checkers'

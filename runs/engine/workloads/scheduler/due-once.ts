@@ -6,7 +6,7 @@ import type { HoldRecord } from '../../endings/hold-records.ts'
 import { defectBy, ownRequests } from '../../endings/rules/rule.ts'
 import type { Rule } from '../../endings/rules/rule.ts'
 
-const dueOnce: Rule = { name: 'due-once', demand: 'due work must run once' }
+export const dueOnce: Rule = { name: 'due-once', demand: 'due work must run once' }
 
 export const endsTooSoon = (first: HoldRecord, second: HoldRecord): Ending =>
   defectBy(dueOnce, {

@@ -19,6 +19,8 @@ interface FoundCause {
   readonly fact: string
   /** Empty if a repair would be a guess. */
   readonly repairs: readonly Hint[]
+  /** Set if the hint of the broken rule would mislead beside this cause. */
+  readonly excludesHints?: true
 }
 
 export type Cause = (suspect: SuspectHold) => FoundCause | undefined
@@ -27,6 +29,7 @@ export type Cause = (suspect: SuspectHold) => FoundCause | undefined
 export interface SuspectHold {
   readonly log: RequestLog
   readonly isWait: boolean
+  readonly breach: Breach
   /** All requests up to the harm in the order of the servers, and those of this hold. */
   readonly past: readonly LoggedRequest[]
   readonly own: readonly LoggedRequest[]
@@ -72,6 +75,7 @@ export const suspectIn = (
   return {
     log,
     isWait,
+    breach,
     past,
     own: past.filter((one) => one.hold === hold),
     takeOf(name = hold) {

@@ -2,6 +2,8 @@
 
 import { blindWrite } from './blind-write.ts'
 import type { Cause } from './cause.ts'
+import { lostSwap } from './lost-swap.ts'
+import { processEnded } from './process-ended.ts'
 import { sameValue } from './same-value.ts'
 import { staleRead } from './stale-read.ts'
 import { waitCycle } from './wait-cycle.ts'
@@ -9,7 +11,16 @@ import { wentOn } from './went-on.ts'
 import { wrongLease } from './wrong-lease.ts'
 
 /** The first one wins, so the earlier step of a hold comes first. */
-const CAUSES: readonly Cause[] = [waitCycle, sameValue, wentOn, staleRead, blindWrite, wrongLease]
+const CAUSES: readonly Cause[] = [
+  waitCycle,
+  processEnded,
+  lostSwap,
+  sameValue,
+  wentOn,
+  staleRead,
+  blindWrite,
+  wrongLease,
+]
 
 export const firstCause: Cause = (suspect) => {
   for (const cause of CAUSES) {

@@ -29,7 +29,9 @@ export const sameValue: Cause = (suspect) => {
   if (value === undefined || !examined.every((one) => senders.some((each) => carries(each, one))))
     return undefined
   const take = takeOf()
-  const first = own.find((one) => carries(one, value)) ?? use
+  const stored = storedBy(take)
+  const replacesValue = use === take && !stored.includes(value)
+  const first = replacesValue ? use : (own.find((one) => carries(one, value)) ?? use)
   // A takeover names the value that it has read.
   if (
     own.some(
@@ -42,13 +44,12 @@ export const sameValue: Cause = (suspect) => {
   )
     return undefined
   const requests = [theirs, use]
-  const stored = storedBy(take)
   if (take !== undefined && !stored.includes(value)) {
-    const fact = `${nameOfRequest(use)} of ${use.client} sends ${quotedValue(value)}, the value of another hold`
+    const fact = `${nameOfRequest(use)} of ${use.client} sends ${quotedValue(value)}, the value of another acquisition`
     return { requests, fact, repairs: [HINTS.keepValue] }
   }
   // A column such as a status is the same for all, beside an owner that is not compared.
   if (stored.some((one) => !storedBy(theirs).includes(one) && /[a-z]/.test(one))) return undefined
-  const fact = `two holds have the value ${quotedValue(value)}, so ${nameOfRequest(use)} cannot tell them apart`
+  const fact = `two acquisitions have the value ${quotedValue(value)}, so ${nameOfRequest(use)} cannot tell them apart`
   return { requests, fact, repairs: [HINTS.newValue] }
 }

@@ -42,6 +42,29 @@ const repairsOf = (suspect: SuspectHold, write: LoggedRequest): readonly Hint[] 
   return [write.accesses.some(({ before }) => before) ? HINTS.checkInStatement : HINTS.uniqueName]
 }
 
+/** Each client writes a row of its own, so no condition of that write could help. */
+const takenBeforeCommit = (
+  { log, own, past }: SuspectHold,
+  read: LoggedRequest,
+): ReturnType<Cause> => {
+  const commit = own.findLast(({ stage }) => stage === 'acquire')
+  if (commit?.verb.toUpperCase() !== 'COMMIT' || read.before !== undefined) return undefined
+  const change = past.findLast(
+    (one) =>
+      one.hold !== read.hold &&
+      effectOf(one) === 'takes' &&
+      read.done.index < one.done.index &&
+      one.done.index < commit.done.index,
+  )
+  return (
+    change && {
+      requests: [read, writerOf(log, change), change, writerOf(log, commit), commit],
+      fact: `${change.client} took the lock between ${nameOfRequest(read)} and ${nameOfRequest(commit)} of ${read.client}`,
+      repairs: [],
+    }
+  )
+}
+
 export const staleRead: Cause = (suspect) => {
   const { log, own, past, foreign, factOf, isWait } = suspect
   if (isWait && foreign === undefined) return missedRelease(suspect)
@@ -72,7 +95,8 @@ export const staleRead: Cause = (suspect) => {
         ? effectOf(one) === 'takes'
         : one.hold === foreign.victim.hold && effectOf(one) !== 'none'),
   )
-  if (change === undefined) return undefined
+  if (change === undefined)
+    return foreign === undefined ? takenBeforeCommit(suspect, read) : undefined
   const other = writerOf(log, change)
   return {
     requests: [read, other, write],

@@ -79,7 +79,7 @@ const Violation = ({ one }: { readonly one: ListedViolation }) => (
 
 /** The section of a lock. `level` is that of its heading. */
 export const LockAnswer = ({
-  lock: { headline, caveats, worst, picture, profile, notes, groups, coverage, again },
+  lock: { headline, verdicts, caveats, worst, picture, profile, notes, groups, coverage, again },
   id,
   level,
 }: {
@@ -94,6 +94,7 @@ export const LockAnswer = ({
       <Title class="answer">
         <Signed said={headline} />
       </Title>
+      <Caveats caveats={verdicts} />
       {!isDefective && <Profile profile={profile} />}
       {worst !== undefined && (
         <>

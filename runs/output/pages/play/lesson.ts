@@ -26,7 +26,6 @@ export interface LessonStep {
 const pausedFor = (forMs: number): PlanInput => ({
   format: 'locksim-plan/1',
   algorithm: 'redlock',
-  scenario: 'gc-pause',
   seed: 42,
   workload: { startMs: [0, 700], workMs: 1_000, retryMs: 1_000 },
   store: { fencing: 'off' },

@@ -4,7 +4,7 @@
 // same requests as messages.
 //
 // - `GET api/locks` → `LocksAnswer`
-// - `POST api/simulate` with a `SimulateRequest` → a `PlayedRun` (`playRun` makes it), or status 400 with a `Failure`
+// - `POST api/simulate` with a `SimulateRequest` → a `PlayedRun` (`playRun` makes it), or status 400 with a `ErrorAnswer`
 // - `POST api/find` with a `FindRequest` → one JSON document per line: any number of `FindLine`s with `progress`, then one with `found`
 //   or `error`
 // - `GET api/changes` → a stream with an event whenever the code of a lock has changed
@@ -25,12 +25,12 @@ export type SimulateRequest = Played & {
 }
 
 /** The reason why there is no result, as text. */
-export interface Failure {
+export interface ErrorAnswer {
   readonly error: string
 }
 
 /** A line of the answer to a search. */
-export type FindLine = { readonly progress: FindProgress } | { readonly found: Found } | Failure
+export type FindLine = { readonly progress: FindProgress } | { readonly found: Found } | ErrorAnswer
 
 /** What a worker is asked for. */
 export type WorkerRequest =
@@ -43,4 +43,4 @@ export type WorkerAnswer =
   | { readonly ready: true }
   | { readonly answer: unknown }
   | { readonly progress: FindProgress }
-  | Failure
+  | ErrorAnswer

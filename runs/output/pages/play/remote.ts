@@ -1,6 +1,13 @@
 /** The simulator that runs in a Node process on this machine, which has the user's own locks. */
 
-import type { Failure, FindLine, FindProgress, Found, LocksAnswer, PlayedRun } from './protocol.ts'
+import type {
+  ErrorAnswer,
+  FindLine,
+  FindProgress,
+  Found,
+  LocksAnswer,
+  PlayedRun,
+} from './protocol.ts'
 import type { Simulator } from './simulator.ts'
 
 const GONE = 'locksim does not answer; is `locksim play` still running?'
@@ -19,7 +26,7 @@ const request = async (url: URL, body?: unknown, signal?: AbortSignal): Promise<
     throw new Error(signal?.aborted === true ? 'the search was stopped' : GONE)
   })
   if (response.ok) return response
-  const failure = (await response.json().catch(() => ({}))) as Partial<Failure>
+  const failure = (await response.json().catch(() => ({}))) as Partial<ErrorAnswer>
   throw new Error(failure.error ?? `locksim answered with status ${response.status}`)
 }
 

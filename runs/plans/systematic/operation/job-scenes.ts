@@ -1,4 +1,4 @@
-/** The fixed runs of an operation: one job meets a trouble at a request, and others overtake it. */
+/** The systematic runs of an operation: one job meets a trouble at a request, and others overtake it. */
 
 import type { ObservedJob, ObservedRequest, Operation } from '#algorithms'
 import { STEADY_NETWORK } from '../../../engine/runner/measure-lock.ts'

@@ -1,4 +1,4 @@
-/** The tree of fixed runs: a child is its parent plus one move at a later site of the parent's trace. Runs are pure, so the move hits. */
+/** The tree of systematic runs: a child is its parent plus one move at a later site of the parent's trace. Runs are pure, so the move hits. */
 
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
 import { endMoves } from '../moves/end-moves.ts'

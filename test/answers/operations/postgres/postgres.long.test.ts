@@ -42,7 +42,7 @@ const warningsOf = async (...given: Parameters<typeof played>) =>
 const ADVISED = Object.values(CASES).flatMap(({ before, after }) => [before, after])
 
 it.each(Object.entries(POSTGRES_TRUTH).filter(([name]) => !ADVISED.includes(`postgres/${name}`)))(
-  '%s is %s after the fixed runs',
+  '%s is %s after the systematic runs',
   async (name, truth) => {
     const { defects, limits, caveats } = await examined(name)
     const answer = defects[0]?.ending ?? limits[0]?.ending ?? (caveats ? 'warned of' : 'green')

@@ -44,6 +44,7 @@ const SEEDED = [
   'test/commands/searches/hostile-words.long',
   'test/commands/searches/models-and-packages.long',
   'test/commands/searches/resume.long',
+  'test/commands/searches/same-headline.long',
   'test/commands/searches/shorter-pauses.long',
   'test/commands/searches/shrinking.long',
   'test/commands/searches/view/hostile-addresses.long',

@@ -1,0 +1,90 @@
+/** A violation as every command and matcher shows it: its headline, its steps and its repair, as plain data. */
+
+import { titleOf } from '#checkers'
+import type { TraceEvent } from '#sim'
+import { isDefect } from '../../engine/endings/endings.ts'
+import { jobFailureText } from '../../engine/endings/job-failure-text.ts'
+import { withShortTimes } from '../../engine/plan/time-words.ts'
+import type { Evidence } from '../../engine/requests/evidence.ts'
+import { withShortLists } from '../../engine/requests/nodes-text.ts'
+import type { Explanation } from '../answer/answer.ts'
+import type { RunAnswer, RunToAnswer, WithAnswer } from '../answer/run-answer.ts'
+import { clashesWithoutRow } from './steps.ts'
+import { storyOf } from './story.ts'
+import type { Story } from './story.ts'
+import { capitalised } from './wording.ts'
+
+export interface Failure extends Explanation {
+  /** The violated guarantee and what happened, in one sentence. It depends only on the lock and the run. */
+  readonly headline: string
+  /** Whether it is a defect or a known limitation, and whether it needs a fault. */
+  readonly remarks: readonly string[]
+  /** The harm, if the headline names a defect instead. */
+  readonly harm?: string
+  /** The guesses on which the verdict rests. */
+  readonly conditions?: readonly string[] | undefined
+  readonly story: Story
+  /** The events that the headline mentions or needs, by their index in the trace. */
+  readonly named: readonly number[]
+  /** The clashing events for which the story has no row. */
+  readonly furtherSteps: Evidence
+}
+
+type AnsweredRun = WithAnswer<RunToAnswer & { readonly events: readonly TraceEvent[] }>
+type RunFinding = RunAnswer['findings'][number]
+
+const remarksOn = (
+  { setup, algorithm }: AnsweredRun,
+  { guarantee, ending, cause, evidence }: RunFinding,
+) => {
+  if (ending === undefined || ending.forgetsUnknown === true) return []
+  if (setup.lock.kind === 'operation') {
+    if (algorithm === undefined) return []
+    const what = `${jobFailureText(algorithm, guarantee, ending)} (${ending.name}).`
+    return [isDefect(ending.name) ? `This is a defect: ${what}` : capitalised(what)]
+  }
+  // Another defect may violate the same guarantee without the fault that this one needs.
+  const isCalm = cause.isCalm && evidence?.some(({ isFault }) => isFault) !== true
+  return isDefect(ending.name)
+    ? ['This is a defect.', ...(isCalm ? ['No fault is needed.'] : [])]
+    : [`This is a known limitation of such locks (${ending.name}).`]
+}
+
+/** The beginnings of these faults, and the events at which the plan makes them begin. */
+const namedEvents = ({ plan, events }: AnsweredRun, faults: readonly number[]): readonly number[] =>
+  events.flatMap((one, index) => {
+    if (one.kind !== 'fault-began' || !faults.includes(one.fault)) return []
+    const at = plan.faults[one.fault]?.at
+    if (typeof at !== 'object' || !('event' in at)) return index
+    // The row of a read is that of the store.
+    const trigger = events
+      .slice(0, index)
+      .findLastIndex((earlier) =>
+        at.event === 'read-returned'
+          ? earlier.kind === 'store-read' && earlier.client === at.node
+          : earlier.kind === at.event && earlier.node === at.node,
+      )
+    return trigger < 0 ? index : [trigger, index]
+  })
+
+/** The first finding of a run; undefined if it has violated nothing. */
+export const failureIn = (run: AnsweredRun, story: Story = storyOf(run)): Failure | undefined => {
+  const { setup, events, answer } = run
+  const [main] = answer.findings
+  if (main === undefined) return undefined
+  const { cause, sentence, ...explanation } = main
+  const { guarantee, ending, evidence } = main
+  const defect = evidence && ending?.breach?.text
+  const title = guarantee === 'invariant' ? 'its invariant' : titleOf(guarantee)
+  const brief = (text: string): string => withShortLists(withShortTimes(text))
+  return {
+    ...explanation,
+    headline: `${setup.lock.name} violates ${title}: ${brief(defect ?? sentence)}.`,
+    remarks: remarksOn(run, main).slice(0, defect === undefined ? 1 : undefined),
+    ...(defect !== undefined && { harm: brief(cause.harm) }),
+    conditions: answer.assumed.conditions,
+    story,
+    named: namedEvents(run, cause.faults),
+    furtherSteps: clashesWithoutRow(story, events, guarantee),
+  }
+}

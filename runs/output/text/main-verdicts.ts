@@ -1,0 +1,248 @@
+/** The verdicts that come first in a report: mutual exclusion, fencing and liveness, and below them what else explains the exit code. */
+
+import type { Fencing } from '#algorithms'
+import { checkers, isAsked, membersOf, titleOf } from '#checkers'
+import type { VerdictName } from '#checkers'
+import type { RunKind } from '../../engine/plan/run-kinds.ts'
+import { isClaimed, isDoubtful } from '../../engine/run/outcome.ts'
+import { signed, signOf, VERDICT_WORDS } from '../verdict-signs.ts'
+import type { Sign } from '../verdict-signs.ts'
+import { listed } from '../../engine/plan/wrap.ts'
+import type { LockFacts } from '../../explain/answer/lock-facts.ts'
+import { hanging, indented, pageOf, scrolls } from './style.ts'
+import type { Style } from './style.ts'
+
+/** The verdict on one guarantee, in one run or in many. */
+interface JudgedGuarantee {
+  readonly guarantee: string
+  readonly verdict: VerdictName
+  /** Why it is untested or inconclusive, if that is known. */
+  readonly why?: string | undefined
+  /** For a violation: what to say instead of whether the lock claims it. */
+  readonly excuse?: string | undefined
+  /** Set if it is violated only by known limitations, or without harm to the data. */
+  readonly isLimited?: boolean
+}
+
+export interface MainVerdictsInput {
+  readonly lock: LockFacts
+  /** Those that were checked. */
+  readonly verdicts: readonly JudgedGuarantee[]
+  /** The violated guarantees that decide the exit code. */
+  readonly broken: readonly { readonly guarantee: string }[]
+  readonly asked?: string | undefined
+  /** What the store checks. */
+  readonly fencing: Fencing
+}
+
+/** A verdict in one sentence. */
+export interface VerdictRow {
+  readonly sign: Sign
+  readonly title: string
+  readonly verdict: VerdictName
+  readonly text: string
+}
+
+/** The main guarantees of each kind, with what it means that they held. Only schedulers offer `once`. */
+const MAIN: Readonly<Record<RunKind, Readonly<Record<string, string>>>> = {
+  lock: {
+    once: 'due work was done exactly once',
+    'mutual-exclusion': 'one holder at a time',
+    fencing: 'its tokens increased',
+    liveness: 'a free lock was granted in time',
+  },
+  operation: { invariant: 'the data were right after the jobs', progress: 'no job got stuck' },
+  protocol: {
+    agreement: 'all processes decided alike',
+    termination: 'every participant decided in time',
+  },
+}
+
+/** Whether a guarantee is a main one of some kind, or belongs to one. */
+export const isMain = (guarantee: string): boolean =>
+  Object.values(MAIN).some((main) => Object.keys(main).some((name) => isAsked(guarantee, name)))
+
+const WORST_FIRST = ['violated', 'inconclusive', 'untested', 'held', 'not offered'] as const
+
+/** A sentence on a lock in the words of a semaphore or a job queue. */
+const inOwnWords = ({ permits, isQueue }: LockFacts, text: string): string => {
+  if (isQueue === true)
+    return text
+      .replace(/two clients (?:held the lock|worked)/, 'two workers ran one job')
+      .replace('one holder at a time', 'one worker per job at a time')
+      .replace('a free lock was granted', 'a waiting job was started')
+      .replace('nobody got the lock', 'no worker got a waiting job')
+  return permits === undefined
+    ? text
+    : text
+        .replace('two clients', `more than ${permits} clients`)
+        .replace('one holder', `at most ${permits} holders`)
+}
+
+const STORE_CHECKS: Readonly<Record<Fencing, string>> = {
+  off: ', but the store does not check them (see --fencing)',
+  compare: ', and the store compares values instead',
+  writes: ', and the store accepted no stale write',
+  all: ', and the store accepted no stale operation',
+}
+
+/** What happened, as far as it is known. */
+const whatHappened = (input: MainVerdictsInput, name: string, worst: JudgedGuarantee) => {
+  const { lock, verdicts, fencing } = input
+  const { guarantee, verdict, why } = worst
+  const checker = checkers.find((one) => one.guarantee === guarantee)
+  if (verdict === 'violated') {
+    const isSafe =
+      guarantee === 'exclusion/belief' &&
+      verdicts.some((one) => one.guarantee === 'exclusion/effect' && one.verdict === 'held')
+    return checker?.violation && `${checker.violation}${isSafe ? ', but the data stayed safe' : ''}`
+  }
+  if (verdict === 'held') {
+    const held = MAIN[lock.kind][name] ?? checker?.summary
+    return name === 'fencing' ? `${held}${STORE_CHECKS[fencing]}` : held
+  }
+  if (name !== 'fencing' || verdict !== 'not offered') return why
+  return `the lock issues no tokens${fencing === 'compare' ? STORE_CHECKS.compare : ''}`
+}
+
+/** The weaker forms of mutual exclusion that a lock may claim instead. */
+const WEAKER: Readonly<Record<string, string>> = {
+  'exclusion/validity': 'valid leases never overlap',
+  'exclusion/service': 'its servers never grant it twice',
+}
+
+/** What the lock claims of a guarantee that it does not claim in full. */
+const partlyClaimed = (
+  { lock, verdicts }: MainVerdictsInput,
+  name: string,
+  worst: JudgedGuarantee,
+) => {
+  const weaker = Object.keys(WEAKER).find(
+    (one) => name === 'mutual-exclusion' && isClaimed(lock, one),
+  )
+  if (weaker === undefined) return undefined
+  const isKept =
+    worst.verdict === 'violated' &&
+    verdicts.some((one) => one.guarantee === weaker && one.verdict === 'held')
+  return `the lock only claims that ${WEAKER[weaker]}${isKept ? ', which held' : ''}`
+}
+
+const sentenceOn = (
+  input: MainVerdictsInput,
+  name: string,
+  worst: JudgedGuarantee,
+  decides: boolean,
+): string => {
+  const { lock } = input
+  const { verdict, excuse } = worst
+  const happened = whatHappened(input, name, worst)
+  const [word, what] = [VERDICT_WORDS[verdict], happened ? `: ${inOwnWords(lock, happened)}` : '']
+  const subject = lock.kind === 'protocol' ? 'the protocol' : 'the lock'
+  const claims = membersOf(name).some((one) => isClaimed(lock, one))
+  const after = excuse === undefined ? '' : `; ${excuse}`
+  if (lock.kind === 'operation' || (verdict === 'not offered' && !claims))
+    return `${word}${what}${after}`
+  if (claims)
+    return `${word}, ${verdict === 'held' ? `as ${subject} claims` : 'although claimed'}${what}${after}`
+  const partly = partlyClaimed(input, name, worst)
+  if (partly !== undefined) return `${word}${what}; ${partly}${after}`
+  if (decides)
+    return `${word}${what}; not claimed, but ${isAsked(worst.guarantee, input.asked) ? 'you asked for it' : 'it counts for the exit code'}`
+  return `${word}, ${verdict === 'held' ? 'though' : 'but'} not claimed${what}${after}`
+}
+
+const rowOf = (input: MainVerdictsInput, name: string, title: string): readonly VerdictRow[] => {
+  const own = membersOf(name).flatMap((member) =>
+    input.verdicts.filter((one) => one.guarantee === member),
+  )
+  const [worst] = WORST_FIRST.flatMap((verdict) => own.filter((one) => one.verdict === verdict))
+  if (worst === undefined) return []
+  const decides = input.broken.some(({ guarantee }) => isAsked(guarantee, name))
+  const isViolated = worst.verdict === 'violated'
+  const sign =
+    isViolated && !decides && !worst.excuse
+      ? 'aside'
+      : isViolated && worst.isLimited
+        ? 'limited'
+        : signOf(worst, decides)
+  return [{ sign, title, verdict: worst.verdict, text: sentenceOn(input, name, worst, decides) }]
+}
+
+/** With more violations than this that nobody claims, they share a row. */
+const ASIDES_MAX = 1
+
+const sharedRow = (
+  rows: readonly VerdictRow[],
+  excuse: string | undefined,
+): readonly VerdictRow[] =>
+  rows.slice(0, 1).map((first) => ({
+    ...first,
+    title: 'finer checks',
+    text: `violated, but not claimed: ${listed(rows.map(({ title }) => title))}${excuse === undefined ? '' : `; ${excuse}`}`,
+  }))
+
+/** The main verdicts, and each finer one that is violated, asked for, or untested although it is claimed or required. */
+export const verdictRows = (input: MainVerdictsInput): readonly VerdictRow[] => {
+  const { lock, verdicts, broken, asked } = input
+  const isChecked = (name: string): boolean =>
+    verdicts.some(
+      (one) => one.guarantee === name && (name !== 'once' || one.verdict !== 'not offered'),
+    )
+  const main = Object.keys(MAIN[lock.kind]).filter((name) => membersOf(name).every(isChecked))
+  const finer = verdicts
+    .filter(({ guarantee }) => !main.some((name) => isAsked(guarantee, name)))
+    .filter(
+      (one) =>
+        one.verdict === 'violated' ||
+        isAsked(one.guarantee, asked) ||
+        (one.verdict !== 'held' &&
+          (isClaimed(lock, one.guarantee) || isDoubtful(lock, one, asked))),
+    )
+  const rowsOf = (some: readonly JudgedGuarantee[]) =>
+    some.flatMap(({ guarantee }) => rowOf(input, guarantee, guarantee))
+  const unclaimed = finer.filter(
+    ({ guarantee, verdict }) =>
+      verdict === 'violated' &&
+      !isClaimed(lock, guarantee) &&
+      !broken.some((one) => one.guarantee === guarantee),
+  )
+  const asides = unclaimed.filter(({ excuse }) => excuse === unclaimed[0]?.excuse)
+  return [
+    ...main.flatMap((name) => rowOf(input, name, titleOf(name))),
+    ...rowsOf(finer.filter((one) => !asides.includes(one))),
+    ...(asides.length > ASIDES_MAX ? sharedRow(rowsOf(asides), asides[0]?.excuse) : rowsOf(asides)),
+  ]
+}
+
+const TITLE_COLUMNS = 18
+
+/** On a narrower page, the sentence stands below the name. */
+const WIDE_COLUMNS = 60
+
+export const verdictRowLines = (rows: readonly VerdictRow[], style: Style): readonly string[] => {
+  const columns = Math.max(TITLE_COLUMNS, ...rows.map(({ title }) => title.length + 1))
+  return rows.flatMap(({ sign, title, text }) => {
+    const head = `${signed(sign, style)} ${style.paint.strong(title)}`
+    return style.columns < WIDE_COLUMNS
+      ? [head, ...indented(4, text, style)]
+      : hanging(`${head}${' '.repeat(columns - title.length)}`, text, style)
+  })
+}
+
+const RECAP_ROWS = 3
+
+/** A page that begins with these verdicts. If they scroll out of the terminal, they are repeated in brief before its last line. */
+export const withRecap = (page: string, rows: readonly VerdictRow[], style: Style): string => {
+  if (!scrolls(page, style)) return page
+  const brief = rows
+    .slice(0, RECAP_ROWS)
+    .map(({ title, verdict }) => `${title} ${VERDICT_WORDS[verdict]}`)
+  const lines = page.trimEnd().split('\n')
+  return pageOf(
+    lines.toSpliced(
+      -1,
+      0,
+      ...indented(0, `In short: ${listed(brief)}.`, style, style.paint.strong),
+    ),
+  )
+}

@@ -1,0 +1,93 @@
+/** The steps of a run as lines: a time, a mark and a sentence each, and for a request its reply and its effect. */
+
+import { distinctTimes } from '../../engine/plan/time-words.ts'
+import { listed } from '../../engine/plan/wrap.ts'
+import type { ShownStep } from '../../explain/story/steps.ts'
+import { signed } from '../verdict-signs.ts'
+import type { Sign } from '../verdict-signs.ts'
+import { countOf } from '#checkers'
+import { hanging, indented, labelled, plainPaint, same } from './style.ts'
+import type { Style } from './style.ts'
+
+export interface StepsInput {
+  readonly steps: readonly ShownStep[]
+  /** The sign of the violation, and the harm if no step shows it. */
+  readonly sign?: Sign | undefined
+  readonly harm?: string | undefined
+  /** How many events are not shown, and whether `--full` of this command shows them. */
+  readonly leftOut?: number
+  readonly hasFull?: boolean | undefined
+  /** The file that the report names anyway, so that its lines need only their numbers. */
+  readonly file?: string | undefined
+}
+
+const TIME_COLUMNS_MIN = 5
+
+const headOf = (
+  { steps, sign, harm, leftOut = 0, hasFull = false }: StepsInput,
+  style: Style,
+): string => {
+  const hasHarm = harm !== undefined || steps.some(({ isHarm }) => isHarm)
+  const marks = [
+    ...(steps.some(({ isFault }) => isFault) ? [`${style.glyphs.fault} is an injected fault`] : []),
+    ...(sign && hasHarm
+      ? [`${signed(sign, { ...style, paint: plainPaint })} is the violation`]
+      : []),
+  ]
+  return [
+    ...(leftOut > 0
+      ? [
+          hasFull
+            ? `${countOf(leftOut, 'more event')} with --full`
+            : `${countOf(leftOut, 'event')} left out`,
+        ]
+      : []),
+    ...(marks.length > 0 ? [marks.join(', ')] : []),
+  ].join('; ')
+}
+
+/** The line above the steps, which explains their marks. */
+export const legendLines = (input: StepsInput, style: Style): readonly string[] =>
+  labelled('steps:', headOf(input, style), style, style.paint.dim).map((line) => line.trimEnd())
+
+const placeText = (line: string, file: string | undefined): string => {
+  const [, name, number] = /^(.+):(\d+)$/.exec(line) ?? []
+  return name !== undefined && `/${file}`.endsWith(`/${name}`) ? `line ${number}` : line
+}
+
+/** The legend, and each step behind its time. */
+export const stepLines = (input: StepsInput, style: Style): readonly string[] => {
+  const { steps, sign = 'unsafe', harm, file } = input
+  const { paint, glyphs } = style
+  if (steps.length === 0) return labelled('steps:', 'no events to show', style, paint.dim)
+  const times = distinctTimes(steps.map(({ atMs }) => atMs))
+  const columns = Math.max(TIME_COLUMNS_MIN, ...times.map(({ length }) => length))
+  const lead = (time: string, mark: string): string =>
+    `${paint.dim(time.padStart(columns + 1))} ${mark} `
+  const below = (text: string, colour = same) =>
+    indented(columns + 6, text.replaceAll(/(?<=\d) (?=m?s\b)/g, '\u00A0'), style, colour)
+  const lines = steps.flatMap(({ text, request, isFault, isHarm }, index) => {
+    const mark = isHarm ? signed(sign, style) : isFault ? paint.warn(glyphs.fault) : ' '
+    const label = lead(times[index] ?? '', mark)
+    if (request === undefined)
+      return hanging(label, text, style, isHarm ? paint.strong : isFault ? paint.warn : same)
+    const { line, command, reply, remarks = [], effect, commands } = request
+    const details = [...(line === null ? [] : [placeText(line, file)]), ...remarks]
+    const sent = `${text} ${command}${details.length === 0 ? '' : ` (${listed(details, ';')})`}`
+    const whole = hanging(label, `${sent} → ${reply}`, style)
+    const result = effect === undefined ? [] : [effect]
+    return [
+      ...(whole.length === 1
+        ? [...whole, ...result.flatMap((one) => below(one))]
+        : [...hanging(label, sent, style), ...below([`→ ${reply}`, ...result].join('; '))]),
+      ...(commands ? below(`it ran: ${commands.join('; ')}`, paint.dim) : []),
+    ]
+  })
+  return [
+    ...legendLines(input, style),
+    ...lines,
+    ...(harm === undefined
+      ? []
+      : hanging(lead('', signed(sign, style)), `result: ${harm}`, style, paint.strong)),
+  ]
+}
