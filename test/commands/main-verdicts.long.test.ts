@@ -164,6 +164,17 @@ describe('a step', () => {
   })
 })
 
+it('advises to unlock as often as one has locked, if an inner release of a named lock sends nothing', async () => {
+  const inner = 'const isInner = --session.depth > 0'
+  const { locksim: here } = await editedCopy(
+    'mysql-get-lock',
+    inner,
+    `${inner}; if (isInner) return 'ok'`,
+  )
+  const { out } = await here('fuzz ./mine.ts --until defect')
+  expect(partOf(out, 'fix')).toContain('unlock as often as you have locked')
+})
+
 describe('an error in a model', () => {
   it.each([
     ['Date.now()', 'called Date.now()'],

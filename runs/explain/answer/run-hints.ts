@@ -33,7 +33,7 @@ const renewalHint = (requests: readonly TracedRequest[], { rule, way, breach }: 
 /** What the answer to the release of an advisory or named lock shows, if the lock stays. */
 const unlockHint = (requests: readonly TracedRequest[], { rule }: Ending) => {
   const unlock = requests.findLast(({ body }) =>
-    /advisory.unlock|^release lock /i.test(quotedText(body)),
+    /advisory.unlock|^RELEASE_LOCK /i.test(quotedText(body)),
   )
   const [answer] = /^(?:t|f|true|false|1)$/.exec(unlock?.reply ?? '') ?? []
   if (rule !== 'release-frees' || answer === undefined) return undefined

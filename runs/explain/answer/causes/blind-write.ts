@@ -42,7 +42,7 @@ export const blindWrite: Cause = (suspect) => {
   if (
     foreign === undefined ||
     !foreign.write.isWrite ||
-    /advisory|^release lock/i.test(foreign.write.text)
+    /advisory|^RELEASE_LOCK /i.test(foreign.write.text)
   )
     return undefined
   const { write, victim, effect } = foreign
