@@ -28,6 +28,10 @@ const LINES_MAX = 23
 
 /** No row of a cause and no price is dropped to fit the screen, so these take a few lines more. */
 const LONGER_TIMELINES = [
+  'redis-setnx-published under client-clock-back',
+  ...['client-clock-back', 'vm-suspend', 'late-reply'].map(
+    (scenario) => `redis-setnx-getset-published under ${scenario}`,
+  ),
   ...['db-for-update', 'mysql-get-lock', 'postgres-advisory'].map(
     (lock) => `${lock} under late-write`,
   ),

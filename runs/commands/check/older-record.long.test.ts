@@ -18,7 +18,7 @@ const inTests = (path: string): string => join(import.meta.dirname, '../../../te
 const FORMS = {
   'a built-in lock': 'redis-blind-delete',
   'a commit protocol': 'two-phase-commit',
-  'a model': inTests('answers/locks/no-renewal.mjs'),
+  'a model': inTests('answers/locks/no-renewal.mjs#published'),
   'a scheduler': inTests('answers/locks/cron.sim.mjs#ordinary'),
   'acquire and release': inTests('answers/locks/plain-del.sim.mjs'),
   'a wrapper': inTests('examination/locks/wrappers.sim.mjs#noFinally'),

@@ -1,6 +1,6 @@
 /** A violation as every command and matcher shows it: its headline, its steps and its repair, as plain data. */
 
-import { titleOf } from '#checkers'
+import { isAsked, titleOf } from '#checkers'
 import type { TraceEvent } from '#sim'
 import { isDefect } from '../../engine/endings/endings.ts'
 import { jobFailureText } from '../../engine/endings/job-failure-text.ts'
@@ -67,6 +67,20 @@ const namedEvents = ({ plan, events }: AnsweredRun, faults: readonly number[]): 
     return trigger < 0 ? index : [trigger, index]
   })
 
+/** The grants of the clients that had the lock at once. */
+const clashingGrants = (
+  { clashes }: Story,
+  events: readonly TraceEvent[],
+  guarantee: string,
+): readonly number[] => {
+  const clash = clashes.find((one) => one.guarantee === guarantee)
+  if (clash === undefined || !isAsked(guarantee, 'mutual-exclusion')) return []
+  const past = events.slice(0, Math.max(...clash.events) + 1)
+  return clash.nodes.map((client) =>
+    past.findLastIndex(({ kind, node }) => kind === 'granted' && node === client),
+  )
+}
+
 /** The first finding of a run; undefined if it has violated nothing. */
 export const failureIn = (run: AnsweredRun, story: Story = storyOf(run)): Failure | undefined => {
   const { setup, events, answer } = run
@@ -84,7 +98,7 @@ export const failureIn = (run: AnsweredRun, story: Story = storyOf(run)): Failur
     ...(defect !== undefined && { harm: brief(cause.harm) }),
     conditions: answer.assumed.conditions,
     story,
-    named: namedEvents(run, cause.faults),
+    named: [...namedEvents(run, cause.faults), ...clashingGrants(story, events, guarantee)],
     furtherSteps: clashesWithoutRow(story, events, guarantee),
   }
 }

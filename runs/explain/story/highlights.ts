@@ -57,7 +57,7 @@ const lastRowOf = (
   return next < 0 ? rows.length : next
 }
 
-/** The end of the grant that let a second client in, the row in which its holder had got it, and the fault that ended it. If no grant has ended, both grants. */
+/** The end of the grant that let a second client in, the row in which its holder had got it, and the fault that ended it. */
 const causeRows = (
   rows: readonly Row[],
   { guarantee, nodes }: Clash,
@@ -91,7 +91,7 @@ const causeRows = (
     ({ kind, actor }, at) => at > pause && at < last && kind === 'resumed' && actor === client,
   )
   return end < 0
-    ? nodes.map((node) => grantOf(node, last + 1))
+    ? []
     : [
         grant,
         harm,
