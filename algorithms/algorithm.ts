@@ -22,6 +22,15 @@ export interface Grant {
   readonly validityClock?: 'wall' | 'monotonic'
 }
 
+/** The grant of a read/write lock. */
+export interface SharedGrant extends Grant {
+  /**
+   * Whether other shared grants may exist beside it. Its holder then only reads. This counts only
+   * if `gives` returns `shared: true`.
+   */
+  readonly shared?: boolean
+}
+
 /** Any grant, including one with only its own fields, such as `{ key: 'a' }`, which is not assignable to `Grant`. */
 export type AnyGrant = Grant & object
 
@@ -39,6 +48,11 @@ export interface Gives {
   readonly reentry?: boolean
   /** Whether a grant is for one due time only, so that the next one is granted even while this hold lasts; default false. */
   readonly perDueTime?: boolean
+  /**
+   * Whether it is a read/write lock, whose grants for readers have `shared: true`; default false.
+   * See docs/own-lock.md#readwrite-locks.
+   */
+  readonly shared?: boolean
 }
 
 /** When work is due. */
@@ -72,6 +86,8 @@ export interface Client<Needed extends Needs, Session> {
   readonly session: Session
   /** If work is due at certain times: the due time for which it asks, by its wall clock, and the time between two. */
   readonly due?: { readonly atMs: number; readonly everyMs: number } | undefined
+  /** For a read/write lock: whether this client only reads, and so wants a shared grant. The plan decides that. */
+  readonly reads: boolean
   /** @internal For real code: its current job. */
   readonly job?: PlannedJob | undefined
   /** The client and hold that it acts for. Requests carry it for the checkers; it does not affect the servers. */
@@ -157,7 +173,7 @@ export interface Algorithm<
   ttlParameter?(parameters: ParameterValues<Definitions>): TtlParameter
   /**
    * How long a holder can work if no fault occurs, in ms, if that is not `leaseMs`: Infinity for a lock that renews
-   * its lease. Work in random plans takes no longer.
+   * its lease. Work in random plans takes no longer. If left out, a trial run shows whether it renews.
    */
   holdMaxMs?(parameters: ParameterValues<Definitions>): number
   /**
@@ -173,6 +189,11 @@ export interface Algorithm<
    * `me.stopping` or `me.untilStopping`.
    */
   readonly reactsToStop?: boolean
+  /**
+   * Whether it tells a holder that has lost the lock, by `me.lost`. It must then do so after every
+   * loss. If left out, trial runs show whether it ever calls `me.lost`.
+   */
+  readonly reportsLoss?: boolean
   /** Whether the lock is meant to stay after the release until it expires, as a throttle does. */
   readonly staysAfterRelease?: boolean
   /** The limits that do not fail `fuzz`, such as `['late']`. See docs/reference/rules.md#limits. */
@@ -239,6 +260,16 @@ export interface Algorithm<
     lock: string,
     parameters: ParameterValues<Definitions>,
   ): readonly Origin[]
+  /**
+   * A condition on the servers' data, which is checked after each step of a server. It fails by
+   * returning false or a message, or by throwing an error, as an assertion does. Like `holders`, it
+   * must not change anything. See docs/own-service.md#state-an-invariant.
+   */
+  invariant?(
+    views: Views<Needed>,
+    lock: string,
+    parameters: ParameterValues<Definitions>,
+  ): boolean | string | undefined | void
   /** @internal Set by locksim for a lock that it has made of a Node program. A model leaves it out. */
   readonly realCode?: RealCode<Client<Needed, Session>, Held, Views<Needed>>
 }
@@ -273,6 +304,10 @@ export const isProtocol = (algorithm: AnyAlgorithm): algorithm is AnyProtocol =>
   'coordinate' in algorithm
 
 export const isLock = (algorithm: AnyAlgorithm): algorithm is AnyLock => 'acquire' in algorithm
+
+/** Whether it is a lock that states an invariant on the data of its servers. */
+export const hasInvariant = (algorithm: AnyAlgorithm): boolean =>
+  isLock(algorithm) && algorithm.invariant !== undefined
 
 /** What its grants contain; nothing if it gives no grants. */
 export const givesOf = (algorithm: AnyAlgorithm, parameters: object): Gives =>

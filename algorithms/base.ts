@@ -105,7 +105,10 @@ export interface AlgorithmBase<Needed extends Needs, Definitions extends Paramet
    * lockd: { service: lockd, servers: 1 } }`.
    */
   readonly needs: Needed
-  /** The service whose number of servers `--servers` sets, if that can vary. */
+  /**
+   * The service whose number of servers `--servers` sets, if that can vary. Default: its one server
+   * of Redis or SQL, which then gets a replica in a failover.
+   */
   readonly scales?: string
   /** What `--set` can change, with defaults: `{ ttlMs: duration(3_000, 'TTL of the key') }`. */
   readonly parameters: Definitions

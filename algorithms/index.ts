@@ -45,6 +45,7 @@ import { springRedisLock } from './redis/spring-redis-lock.ts'
 import { threePhaseCommit } from './commit/three-phase-commit.ts'
 import { twoPhaseCommit } from './commit/two-phase-commit.ts'
 import { zkEphemeral } from './zookeeper/zk-ephemeral.ts'
+import { zkReadWrite } from './zookeeper/zk-read-write.ts'
 import { zkSequential } from './zookeeper/zk-sequential.ts'
 import { zkSequentialPublished } from './zookeeper/zk-sequential-published.ts'
 import { zkWriteLock } from './zookeeper/zk-writelock.ts'
@@ -105,6 +106,7 @@ export const algorithms: readonly AnyAlgorithm[] = [
   threePhaseCommit,
   twoPhaseCommit,
   zkEphemeral,
+  zkReadWrite,
   zkSequential,
   zkSequentialPublished,
   zkWriteLock,

@@ -86,12 +86,8 @@ export interface ObservedCode {
 
 /** What its module, its backend and its client libraries add to the answer. */
 export interface AnswerNotes {
-  /** The repair if a deciding request gets this reply. */
-  readonly replyHints?: readonly (readonly [reply: RegExp, hint: string])[]
   /** Where its lock is kept, such as `lock:jobs on Redis`. */
   readonly place?: string
-  /** Whether its servers are often behind a pooler. */
-  readonly mayHavePooler?: boolean
   /** What was wrong already with one client, and the rule that it breaks. */
   readonly flaw?: { readonly rule: string; readonly hint: string } | undefined
   /** How its form reports a lost lock, and what the module lacks if it cannot. */

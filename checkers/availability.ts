@@ -111,6 +111,7 @@ export const availability = defineChecker({
   source:
     'redis.io, "Distributed Locks with Redis": liveness property B, fault tolerance; Gilbert and Lynch (2002) on availability',
   remedy: 'keep the lock on a majority of servers, and ask the others when one does not answer',
+  testedBy: 'a fault that hits one server and nothing else',
   sees: ['fault-began', 'fault-ended', ...WAIT_KINDS],
   start: checkAvailability,
 })

@@ -1,7 +1,7 @@
 /** The common part of exclusion/belief and exclusion/validity: the intervals in which clients rely on their grants. */
 
 import type { FactKind } from '#sim'
-import type { Judgement, SharedHistory } from './checker.ts'
+import type { Judgement, RunHeader, SharedHistory } from './checker.ts'
 import { grantOf, lifeOf } from './history.ts'
 import { watchIntervals } from './intervals.ts'
 import type { Overlap } from './intervals.ts'
@@ -24,9 +24,9 @@ export const checkBelief = (
   { facts, clients }: SharedHistory,
   cutAtValidityEnd: boolean,
   harm: (overlap: Overlap) => string,
-  permits?: number,
+  header: RunHeader,
 ): Judgement => {
-  const intervals = watchIntervals(permits)
+  const intervals = watchIntervals(header)
   const validityEnded = new Set<string>()
   return {
     see(event) {

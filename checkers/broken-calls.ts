@@ -35,11 +35,15 @@ const hangingRelease = (
   end: RunEnd,
   boundMs: number,
 ): Witness | undefined => {
-  if (end.why === 'finished' || facts.some((one) => one.kind === 'crashed' || isExcuse(one)))
-    return undefined
+  if (end.why === 'finished') return undefined
   const returned = new Set(facts.flatMap((one) => (one.kind === 'released' ? one.hold : [])))
   const call = facts.find((one) => one.kind === 'releasing' && !returned.has(one.hold))
   if (call?.kind !== 'releasing' || (end.idle !== true && end.atMs - call.atMs < boundMs))
+    return undefined
+  // The lease of a release that hangs expires because of it.
+  const isConsequence = ({ kind, atMs }: FactEvent) =>
+    kind === 'service-revoked' && atMs > call.atMs
+  if (facts.some((one) => one.kind === 'crashed' || (isExcuse(one) && !isConsequence(one))))
     return undefined
   return {
     events: [...facts.filter((one) => one.kind === 'granted' && one.hold === call.hold), call],

@@ -53,6 +53,12 @@ export interface RunHeader {
   readonly fencing: 'off' | 'writes' | 'all' | 'compare'
   /** Whether the lock is reentrant by its documentation. */
   readonly offersReentry: boolean
+  /** Whether it is a read/write lock, whose grants may be shared. */
+  readonly offersShared?: boolean | undefined
+  /** For such a lock: whether a hold may be that of a reader. It is known only after the run, because `acquire` says so when it returns. */
+  readonly isShared?: ((hold: string) => boolean) | undefined
+  /** Whether the lock states an invariant on the data of its servers. */
+  readonly hasInvariant?: boolean | undefined
   /** How a client gets its position in the lock's queue, in words; undefined if the lock has no queue. */
   readonly doorway: string | undefined
   /** Nodes that the lock runs on. */
@@ -166,6 +172,10 @@ export interface Checker<Guarantee extends string = string> {
   readonly source: string
   /** The repair for a violation that is not about a hold. Others get that of their ending. */
   readonly remedy?: string
+  /** What a model must declare before this can be checked. */
+  readonly offeredBy?: string
+  /** What a run needs to test it, if that is more than clients that compete. */
+  readonly testedBy?: string
   /** Whether a store that checks fencing tokens prevents the harm. */
   readonly fencingHelps?: boolean
   /** The kinds of facts that are passed to it one by one. For its proofs it can read all others in the history. */

@@ -16,12 +16,12 @@ export const exclusionBelief = defineChecker({
   source: 'etcd, learning/why.md, on what a lock with a lease can guarantee; Hazelcast, FencedLock',
   fencingHelps: true,
   sees: BELIEF_KINDS,
-  start: ({ permits }, history) =>
+  start: (header, history) =>
     checkBelief(
       history,
       false,
       ({ earlier, later }) =>
         `${earlier.client} and ${later.client} both believed that they held the lock.`,
-      permits,
+      header,
     ),
 })

@@ -2,7 +2,7 @@
 
 import type { FactEvent, FactOf } from '#sim'
 import { defineChecker } from './checker.ts'
-import type { Judgement, SharedHistory } from './checker.ts'
+import type { Judgement, RunHeader, SharedHistory } from './checker.ts'
 import { keepByClient } from './by-client.ts'
 import { grantOf, lifeOf, serviceGrantOf } from './history.ts'
 import { watchIntervals } from './intervals.ts'
@@ -42,8 +42,8 @@ const harmText = (facts: readonly FactEvent[], { earlier, later, since }: Overla
   return `${lost.client} relied on a grant that the servers had lost, and they granted the lock to ${other.client} as well.`
 }
 
-const checkService = ({ facts, clients }: SharedHistory): Judgement => {
-  const intervals = watchIntervals()
+const checkService = ({ isShared }: RunHeader, { facts, clients }: SharedHistory): Judgement => {
+  const intervals = watchIntervals({ isShared })
   const holds = new Map<string, Hold>()
   const ofClient = keepByClient<Hold>()
   let isHeardOf = false
@@ -164,8 +164,9 @@ export const exclusionService = defineChecker({
     'service-granted',
     'service-revoked',
   ],
-  start({ due, holderBy }, history) {
+  start(header, history) {
+    const { due, holderBy } = header
     if (due?.isGrantedApart === true) return unjudged('each due time has a grant of its own')
-    return holderBy === 'told' ? unjudged(NO_HOLDER) : checkService(history)
+    return holderBy === 'told' ? unjudged(NO_HOLDER) : checkService(header, history)
   },
 })

@@ -16,6 +16,7 @@ export const exclusionValidity = defineChecker({
     'no two clients hold the lock at the same time within the validity that each computed by its own clock',
   violation: 'two leases were valid at once, by the clocks of their holders',
   source: 'redis.io, "Distributed Locks with Redis": the lock validity time, safety arguments',
+  offeredBy: 'let `gives` return `validity: true`, and `acquire` a `validUntilMs`',
   sees: BELIEF_KINDS,
   start: (header, history) =>
     header.offersValidity
@@ -24,7 +25,7 @@ export const exclusionValidity = defineChecker({
           true,
           ({ earlier, later }) =>
             `${earlier.client} and ${later.client} both held the lock, and it was valid by their own clocks.`,
-          header.permits,
+          header,
         )
       : {
           see() {},

@@ -4,6 +4,7 @@ import type { FactEvent, FactOf } from '#sim'
 import { keepByClient } from './by-client.ts'
 import { defineChecker } from './checker.ts'
 import type { Judgement, RunHeader, SharedHistory } from './checker.ts'
+import { areBothShared } from './shared-holds.ts'
 import { held, inTraceOrder, notOffered, untested, violated } from './verdict.ts'
 import { countOf, inMs, numeral } from './words.ts'
 
@@ -34,7 +35,7 @@ const explain = ({ waiter, overtaker, entered }: Overtaking, doorway: string): s
   `${overtaker.node} got the lock before ${waiter.client}, which was in the queue first.`,
 ]
 
-const checkFairness = (doorway: string, { facts }: SharedHistory): Judgement => {
+const checkFairness = (header: RunHeader, doorway: string, { facts }: SharedHistory): Judgement => {
   /** The clients that wait in the queue, by hold. */
   const queue = new Map<string, Waiting>()
   /** The same in the order of their positions, including those that have left since. */
@@ -87,7 +88,7 @@ const checkFairness = (doorway: string, { facts }: SharedHistory): Judgement => 
         if (index === head) head++
       } else if (waiting.entered.client !== event.node) {
         // A client does not overtake its own earlier attempts that are still in the queue.
-        overtake(waiting, event)
+        if (!areBothShared(header, waiting.hold, event.hold)) overtake(waiting, event)
       }
     }
   }
@@ -162,7 +163,7 @@ const notOfferedAt: Judgement = {
 
 /**
  * First come, first served, by queue position. A client has a position as soon as the servers have it in their data, so the order does
- * not depend on the network afterwards. A client that crashed, gave up or was removed from the queue does not count as overtaken.
+ * not depend on the network afterwards. A client that crashed, gave up or was removed from the queue does not count as overtaken, nor does one reader by another.
  */
 export const fairness = defineChecker({
   guarantee: 'fairness',
@@ -174,7 +175,9 @@ export const fairness = defineChecker({
   source:
     'Lamport, A New Solution of Dijkstra’s Concurrent Programming Problem (1974): first come, first served from the doorway; Herlihy and Shavit, chapter 2',
   remedy: 'let the server queue the clients, e.g. with ZooKeeper’s sequential nodes',
+  offeredBy: 'add a `doorway`, which lists the clients in its queue',
+  testedBy: 'a client that gets the lock while `doorway` lists another one',
   sees: ['service-granted', 'queued', 'unqueued', 'denied', 'granted', 'crashed'],
   start: (header: RunHeader, history) =>
-    header.doorway === undefined ? notOfferedAt : checkFairness(header.doorway, history),
+    header.doorway === undefined ? notOfferedAt : checkFairness(header, header.doorway, history),
 })

@@ -4,6 +4,7 @@ import type { FactOf } from '#sim'
 import { defineChecker } from './checker.ts'
 import type { Judgement, RunHeader, SharedHistory, Witness } from './checker.ts'
 import { grantOf, lifeOf } from './history.ts'
+import { areBothShared } from './shared-holds.ts'
 import { held, inTraceOrder, notOffered, untested, violated } from './verdict.ts'
 import { countOf, inMs, numeral } from './words.ts'
 
@@ -43,7 +44,7 @@ const checkFencing = (header: RunHeader, { facts }: SharedHistory): Judgement =>
   }
 
   const compare = (before: Issued, after: Issued): void => {
-    if (before.token < after.token) return
+    if (before.token < after.token || areBothShared(header, before.hold, after.hold)) return
     disorders++
     const [old, young] = [before.event, after.event]
     witness ??= {
@@ -76,6 +77,7 @@ const checkFencing = (header: RunHeader, { facts }: SharedHistory): Judgement =>
     const place = places.get(event.hold)
     if (place === undefined) return
     if (place < newestPlace && newest !== undefined) {
+      if (areBothShared(header, event.hold, newest.hold)) return
       staleApplied++
       const what = event.kind === 'store-read' ? 'read' : 'write'
       witness ??= {
@@ -152,7 +154,7 @@ const checkFencing = (header: RunHeader, { facts }: SharedHistory): Judgement =>
  * Grants are ordered by when the servers granted each hold, for the last time before its client heard of it. If no server shows a
  * hold, it takes its place when its client states `granted`. The order in which clients hear of their grants would not do: it may
  * differ although the lock is correct. With fencing off, only the tokens are checked: that is a setting of the store, not a fault of
- * the lock.
+ * the lock. Two shared holds may have their tokens in any order.
  */
 export const fencing = defineChecker({
   guarantee: 'fencing',
@@ -164,6 +166,7 @@ export const fencing = defineChecker({
   source:
     'Martin Kleppmann, How to do distributed locking (2016), "Making the lock safe with fencing"; Hazelcast FencedMutex model of Jepsen',
   remedy: 'give every hold a new token, from a counter that survives crashes and failovers',
+  offeredBy: 'let `gives` return `token: true`, and `acquire` a `token`',
   sees: ['service-granted', 'granted', 'store-read', 'store-written', 'store-refused'],
   start: (header, history) =>
     header.offersToken

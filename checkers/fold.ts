@@ -4,6 +4,7 @@ import type { FactEvent, FactKind } from '#sim'
 import type { Checker, Finding, Judgement, RunEnd, RunHeader, Verdict } from './checker.ts'
 import { startForSemaphore } from './semaphore.ts'
 import { newHistory } from './shared-history.ts'
+import { withSharedHolds } from './shared-holds.ts'
 import { inconclusive } from './verdict.ts'
 import { inMs } from './words.ts'
 
@@ -47,11 +48,29 @@ const ofWholeRun = (finding: Finding, { kind }: Checker<string>, end: RunEnd): F
       )
     : finding
 
+/** The servers grant a lock before its client says whether it is shared, so the checkers wait for the end of the run. */
+const judgeAtEnd = <Guarantee extends string>(
+  checkers: readonly Checker<Guarantee>[],
+  header: RunHeader,
+): Judging<Guarantee> => {
+  const facts: FactEvent[] = []
+  return {
+    see: (fact) => void facts.push(fact),
+    end(end) {
+      const judging = startJudging(checkers, withSharedHolds(header, facts))
+      for (const fact of facts) judging.see(fact)
+      return judging.end(end)
+    },
+  }
+}
+
 /** Starts the checkers on a run. */
 export const startJudging = <Guarantee extends string>(
   checkers: readonly Checker<Guarantee>[],
   header: RunHeader,
 ): Judging<Guarantee> => {
+  if (header.offersShared === true && header.isShared === undefined)
+    return judgeAtEnd(checkers, header)
   const table = tableOf(checkers)
   const history = newHistory(header.permits)
   const judgements: Judgement[] = []

@@ -81,6 +81,9 @@ export const lockCheckers: readonly Checker[] = checkers.filter(
   ({ about = 'locks' }) => about === 'locks',
 )
 
+/** The same for a lock that states an invariant. */
+export const lockCheckersWithInvariant: readonly Checker[] = [...lockCheckers, invariant]
+
 /** The checkers of operations. */
 export const operationCheckers: readonly Checker[] = [
   ...checkers.filter(({ about }) => about === 'operations'),

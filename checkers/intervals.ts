@@ -1,6 +1,7 @@
 /** Intervals in which clients hold the lock, in one of several meanings, and their overlaps. */
 
 import type { FactEvent } from '#sim'
+import type { RunHeader } from './checker.ts'
 
 /** One hold, from the event that began it. */
 interface Interval {
@@ -26,6 +27,8 @@ interface OverlapCount {
   /** Intervals that began, and clients that had any. */
   readonly intervals: number
   readonly clients: number
+  /** Whether only readers had any. */
+  readonly areAllShared: boolean
   /** Pairs of intervals of two clients that overlapped. */
   readonly violations: number
   /** Time during which two or more clients had one: in total, and the longest such period. */
@@ -48,18 +51,24 @@ export interface Intervals {
 
 /**
  * Finds overlaps between intervals of *different clients*: exclusion is defined for c ≠ d. Two simultaneous holds of one
- * client (reentrancy, a stale entry from before a crash) are not a violation. With several permits, an overlap needs one client more.
+ * client (reentrancy, a stale entry from before a crash) are not a violation. With several permits, an overlap needs one client more. Shared holds overlap only with exclusive ones.
  *
  * For two events at the same instant, the order in the trace decides: if the lock was granted before it was released, that is an
  * overlap of 0 ms.
  */
-export const watchIntervals = (permits = 1): Intervals => {
+export const watchIntervals = ({
+  permits = 1,
+  isShared,
+}: Pick<RunHeader, 'permits' | 'isShared'> = {}): Intervals => {
   /** The current intervals of each client. A client whose intervals have ended keeps an empty list. */
   const standingOf = new Map<string, Interval[]>()
   let standing = 0
   /** Clients that have a current interval. */
   let holders = 0
+  /** Current intervals that are not shared. */
+  let exclusive = 0
   let intervals = 0
+  let sharedIntervals = 0
   let violations = 0
   let clientsMax = 0
   let crowdedSinceMs = -1
@@ -67,9 +76,11 @@ export const watchIntervals = (permits = 1): Intervals => {
   let longestMs = 0
   let first: Overlap | undefined
 
+  const isExclusive = ({ hold }: Interval): boolean => isShared?.(hold) !== true
+
   const recount = (atMs: number): void => {
     clientsMax = Math.max(clientsMax, holders)
-    if (holders > permits) {
+    if (holders > permits && exclusive > 0) {
       if (crowdedSinceMs < 0) crowdedSinceMs = atMs
     } else if (crowdedSinceMs >= 0) {
       const spellMs = atMs - crowdedSinceMs
@@ -89,6 +100,7 @@ export const watchIntervals = (permits = 1): Intervals => {
     const ended = list[index]
     list.splice(index, 1)
     standing--
+    if (ended !== undefined && isExclusive(ended)) exclusive--
     if (list.length === 0) holders--
     if (first !== undefined && first.until === undefined) {
       if (
@@ -111,11 +123,16 @@ export const watchIntervals = (permits = 1): Intervals => {
       for (const own of list) if (own.hold === hold) return
       const interval: Interval = { client, hold, from }
       const rivals = list.length === 0 ? holders : holders - 1
-      const excess = rivals < permits ? 0 : standing - list.length - permits + 1
+      const writers = isExclusive(interval)
+        ? undefined
+        : [...standingOf.values()].flat().filter((one) => one.client !== client && isExclusive(one))
+      const excess =
+        writers?.length ?? (rivals < permits ? 0 : standing - list.length - permits + 1)
       intervals++
       violations += excess
       if (excess > 0 && first === undefined) {
-        const [earlier, ...others] = oldestStanding()
+        const [earlier, ...rest] = writers ?? oldestStanding()
+        const others = isShared === undefined ? rest : []
         if (earlier !== undefined) {
           first = { earlier, others, later: interval, since: event, until: undefined }
         }
@@ -123,6 +140,8 @@ export const watchIntervals = (permits = 1): Intervals => {
       if (list.length === 0) holders++
       list.push(interval)
       standing++
+      if (writers === undefined) exclusive++
+      else sharedIntervals++
       recount(event.atMs)
     },
     end(client, hold, event) {
@@ -139,6 +158,7 @@ export const watchIntervals = (permits = 1): Intervals => {
       return {
         intervals,
         clients: standingOf.size,
+        areAllShared: sharedIntervals === intervals,
         violations,
         overlapMs: overlapMs + lastMs,
         longestMs: Math.max(longestMs, lastMs),

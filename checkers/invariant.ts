@@ -1,8 +1,28 @@
-/** invariant: the user's own function accepts the data after all jobs. */
+/** invariant: the user's own function accepts the data, those of a model's servers at every step, and those of an operation after all jobs. */
 
 import { defineChecker } from './checker.ts'
+import type { Finding, SharedHistory } from './checker.ts'
 import { held, inconclusive, notOffered, untested, violated } from './verdict.ts'
-import { countOf } from './words.ts'
+import { countOf, inMs } from './words.ts'
+
+const judgeServers = ({ facts, holds }: SharedHistory): Finding => {
+  const failed = facts.find((one) => one.kind === 'invariant-failed')
+  if (failed === undefined) {
+    return holds.began() === undefined
+      ? untested('no two holds competed', { violations: 0 })
+      : held('true after each step of a server', { violations: 0 })
+  }
+  const { node, atMs, by, why } = failed
+  const asked = facts.filter((one) => one.kind === 'acquiring' && one.hold === by?.hold)
+  const step = `${node} took a step at ${inMs(atMs)}${by ? `, for a request of ${by.client}` : ''}.`
+  const what = `The invariant failed on ${node}${why ? `: ${why.replace(/\.$/, '')}` : ''}.`
+  const events = [...(asked.length > 0 ? asked : facts.slice(0, 1)), failed]
+  return violated(
+    why ?? `failed at ${inMs(atMs)}`,
+    { violations: 1 },
+    { events, proof: [step, what] },
+  )
+}
 
 /** The workload calls the function, and states its result as a fact. */
 export const invariant = defineChecker({
@@ -10,13 +30,17 @@ export const invariant = defineChecker({
   code: 'in',
   about: 'operations',
   kind: 'safety',
-  summary: 'the function `invariant` of the module accepts the data after all jobs',
-  violation: 'the data were wrong after the jobs',
-  source: 'the module of the operation',
+  summary:
+    'the function `invariant` accepts the data: of a model after each step of a server, of an operation after all jobs',
+  violation: 'the data were wrong',
+  source: 'the model, or the module of the operation',
+  offeredBy: 'add a function `invariant(views)`',
   sees: [],
-  start: ({ operation }, { facts, clients }) => ({
+  start: ({ operation, hasInvariant }, history) => ({
     see() {},
     end() {
+      const { facts, clients } = history
+      if (hasInvariant === true) return judgeServers(history)
       if (operation === undefined) return notOffered('it has no `invariant`')
       const jobs = facts.filter(({ kind }) => kind === 'job-began').length
       const returned = facts.filter(

@@ -298,6 +298,7 @@ export const once = defineChecker({
   violation: 'due work was done twice, or not at all',
   source:
     'Beyer et al., Site Reliability Engineering (2016), chapter 24: skipped launches and double launches of a cron job',
+  offeredBy: 'declare when its work is `due`, or use --due',
   sees: [],
   start: (header, { facts }) => ({
     see() {},

@@ -61,6 +61,7 @@ export const overlapVerdict = (
     )
   }
   if (count.intervals === 0) return untested('no client was granted the lock', measures)
+  if (count.areAllShared) return untested(`${seen}, but all were shared`, measures)
   if (contention.began() === undefined) {
     return untested(`${seen}, but no two clients competed`, measures)
   }

@@ -185,6 +185,8 @@ export const reentrancy = defineChecker({
   occasional: true,
   source: 'Jepsen, ReentrantMutex and ReentrantFencedMutex models (Hazelcast tests)',
   remedy: 'count the holds of the owner, and refuse re-entry once its lease has expired',
+  offeredBy: 'let `gives` return `reentry: true`',
+  testedBy: 'a holder that takes the lock again',
   sees: [
     'service-granted',
     'service-revoked',

@@ -147,11 +147,12 @@ export const starvation = defineChecker({
   code: 'st',
   kind: 'liveness',
   summary: 'every client that keeps asking eventually gets the lock',
-  violation: 'a client kept asking, and never got the lock',
+  violation: 'a client kept asking, while others got the lock again and again',
   occasional: true,
   source:
     'Herlihy and Shavit, The Art of Multiprocessor Programming, chapter 2: starvation-freedom, r-bounded waiting',
   remedy: 'let the server queue the clients, e.g. with ZooKeeper’s sequential nodes',
+  testedBy: 'clients that keep asking for many rounds',
   sees: ['acquiring', 'granted', 'finished', 'withdrew', 'crashed'],
   start: checkStarvation,
 })

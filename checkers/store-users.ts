@@ -15,7 +15,7 @@ export const judgeStoreUsers = (
 ): Finding => {
   const effects = facts.filter((one) => one.kind === 'store-read' || one.kind === 'store-written')
   const lastOf = new Map(effects.map((effect) => [effect.hold, effect]))
-  const intervals = watchIntervals(permits)
+  const intervals = watchIntervals({ permits })
   for (const effect of effects) {
     intervals.begin(effect.client, effect.hold, effect)
     if (lastOf.get(effect.hold) === effect) intervals.end(effect.client, effect.hold, effect)

@@ -40,6 +40,13 @@ const newestOf = (servers: Servers): Servers[number] | undefined => {
   return newest
 }
 
+/** The nodes of a directory, each with the origin of the request that created it. */
+export const childrenOf = (
+  servers: Servers,
+  directory: string,
+): ReturnType<Servers[number]['data']['children']> =>
+  newestOf(servers)?.data.children(directory) ?? []
+
 /** The owner of the first node of a directory: by default the one with the lowest sequence number. */
 export const lowestOwner = (
   servers: Servers,
@@ -48,7 +55,7 @@ export const lowestOwner = (
   order: Order = byNumber,
 ): readonly Origin[] => {
   let lowest: { readonly name: string; readonly origin: Origin | undefined } | undefined
-  for (const child of newestOf(servers)?.data.children(directory) ?? []) {
+  for (const child of childrenOf(servers, directory)) {
     if (!wanted(child.name)) continue
     if (lowest === undefined || order(child.name, lowest.name) < 0) lowest = child
   }
@@ -62,7 +69,7 @@ export const ownersOf = (
   wanted: (name: string) => boolean = everyNode,
 ): readonly Origin[] => {
   const owners: Origin[] = []
-  for (const { name, origin } of newestOf(servers)?.data.children(directory) ?? []) {
+  for (const { name, origin } of childrenOf(servers, directory)) {
     if (origin !== undefined && wanted(name)) owners.push(origin)
   }
   return owners

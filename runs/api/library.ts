@@ -46,6 +46,7 @@ export type {
   Due,
   Gives,
   Grant,
+  SharedGrant,
   Needs,
   Outsider,
   Protocol,

@@ -1,6 +1,11 @@
 /** Runs the checkers on a saved trace, as in the original run. */
 
-import { commitCheckers, lockCheckers, operationCheckers } from '#checkers'
+import {
+  commitCheckers,
+  lockCheckers,
+  lockCheckersWithInvariant,
+  operationCheckers,
+} from '#checkers'
 import type { Checker, GuaranteeName, RunEnd } from '#checkers'
 import { FACT_KINDS } from '#sim'
 import type { FactEvent, TraceEvent } from '#sim'
@@ -51,7 +56,8 @@ export const judgeTrace = <Guarantee extends string = GuaranteeName>(
   { plan, events, end, ...setup }: Trace,
   checkers?: readonly Checker<Guarantee>[],
 ): JudgedTrace<Guarantee> => {
-  const byDefault = CHECKERS[setup.lock.kind]
+  const { kind, hasInvariant } = setup.lock
+  const byDefault = hasInvariant === true ? lockCheckersWithInvariant : CHECKERS[kind]
   const facts = events.filter(isFact)
   const landed = new Set<number>()
   for (const fact of facts) if (fact.kind === 'fault-began') landed.add(fact.fault)

@@ -1,6 +1,11 @@
 /** Gives what was saved the defaults with which it ran, and tells the user if these are not today's. */
 
-import { earlierDefaults, versionWithFirstDefaults } from '../engine/plan/earlier-defaults.ts'
+import {
+  earlierDefaults,
+  FIRST_VERSION,
+  versionWithFirstDefaults,
+} from '../engine/plan/earlier-defaults.ts'
+import { withFaultsOf } from '../engine/plan/earlier-faults.ts'
 import { InputError } from '../engine/plan/errors.ts'
 import type { Plan } from '../engine/plan/plan.ts'
 import { statedWords } from '../engine/plan/service-options.ts'
@@ -20,7 +25,12 @@ const withDefaultsOf = <One extends Saved>(saved: One, version: string): One => 
 })
 
 /** A plan, or the fresh runs of a record, with the defaults of the version that wrote its file. */
-export const asWrittenBy = <One extends Saved>(version: string, path: string, saved: One): One => {
+export const asWrittenBy = <One extends Saved>(
+  version: string,
+  path: string,
+  written: One,
+): One => {
+  const saved = withFaultsOf(written, version)
   const changed = changedText(saved, version)
   if (changed === '') return saved
   warn(`${splitPath(path).file} is from locksim ${version}, and keeps its defaults: ${changed}`)
@@ -57,10 +67,15 @@ const violates = (plan: Plan, guarantee: string): boolean => {
  */
 export const planOfCounterexample = (
   path: string,
-  { plan, guarantee, locksim }: { plan: Plan; guarantee: string; locksim?: string | undefined },
+  {
+    plan: written,
+    guarantee,
+    locksim,
+  }: { plan: Plan; guarantee: string; locksim?: string | undefined },
   { isQuiet = false } = {},
 ): Plan => {
-  if (locksim !== undefined) return asWrittenBy(locksim, path, plan)
+  if (locksim !== undefined) return asWrittenBy(locksim, path, written)
+  const plan = withFaultsOf(written, FIRST_VERSION)
   const version = versionWithFirstDefaults(plan.algorithm)
   const changed = changedText(plan, version)
   if (changed === '') return plan

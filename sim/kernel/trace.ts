@@ -44,6 +44,9 @@ const revokeCause = v.picklist([
   'reassigned',
 ])
 
+/** The causes that a service may state. */
+export const STATED_CAUSES = revokeCause.options.filter((cause) => cause !== 'reassigned')
+
 /** Why a server no longer has the lock granted to a client. */
 export type RevokeCause = v.InferOutput<typeof revokeCause>
 
@@ -124,6 +127,8 @@ export const FACTS = {
     validityClock: v.exactOptional(v.picklist(['wall', 'monotonic'])),
     /** The latest due time by its wall clock, if work is due at certain times. */
     dueMs: v.exactOptional(number),
+    /** Set for a reader of a read/write lock, who may hold it together with other readers. */
+    shared: v.exactOptional(flag),
   },
   /** `acquire` returned without the lock. */
   denied: hold,
@@ -317,6 +322,13 @@ export const FACTS = {
     source: v.exactOptional(text),
     /** Set if it fails only because the outcome of a job is unknown. */
     forgetsUnknown: v.exactOptional(flag),
+  },
+  /** The `invariant` of a model has failed for the first time, after a step of this server. */
+  'invariant-failed': {
+    /** Its message, if it has given one. */
+    why: v.exactOptional(text),
+    /** The request that the server has handled in that step, if it was one. */
+    by: v.exactOptional(origin),
   },
 } as const satisfies EventTable
 

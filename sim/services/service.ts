@@ -87,8 +87,8 @@ export interface Outbox {
    */
   keepAlive?(connection: Connection, afterMs: number | undefined, unacknowledgedMs?: number): void
   /**
-   * States that the holders of locks may have changed, and why. `by` is the origin of the request that caused it. The run then reads the
-   * service's view again. Without this call, checkers miss the change.
+   * States that the holders of locks may have changed, and why: `request`, `expired`, `session-ended` or `lost`. `by` is the origin of the request that caused it. The run then reads the
+   * service's view again. A changed copy of a built-in service must call it, or checkers miss the change.
    */
   changed(cause: RevokeCause, by?: Origin): void
   /**

@@ -80,11 +80,11 @@ export class Link {
     return this.holds > 0
   }
 
-  /** When a message sent now arrives, behind everything sent before it. */
-  arrivalMs(nowMs: number): number {
+  /** When a message sent now arrives, behind everything sent before it. If it is delayed, later ones wait for it. */
+  arrivalMs(nowMs: number, delayMs = 0): number {
     const travelMs =
       this.stream === undefined ? this.minMs : this.minMs + ticksToMs(this.stream.pick(this.span))
-    const atMs = nowMs + travelMs
+    const atMs = nowMs + travelMs + delayMs
     if (atMs <= this.lastArrivalMs) return this.lastArrivalMs
     this.lastArrivalMs = atMs
     return atMs

@@ -36,8 +36,14 @@ export class PeerMessage implements Target {
       link.keep(this, ARRIVE, undefined)
       return
     }
-    const isLate = action?.kind === 'delay' || action?.kind === 'reorder'
-    world.kernel.at(isLate ? nowMs + action.byMs : link.arrivalMs(nowMs), this, ARRIVE, undefined)
+    const atMs =
+      action?.kind === 'reorder'
+        ? nowMs + action.byMs
+        : link.arrivalMs(nowMs, action?.kind === 'delay' ? action.byMs : 0)
+    world.kernel.at(atMs, this, ARRIVE, undefined)
+    if (action?.kind !== 'duplicate') return
+    const copy = new PeerMessage(world, link, this.deliver, this.body)
+    world.kernel.at(atMs + action.byMs, copy, ARRIVE, undefined)
   }
 
   fire(_tag: number): void {

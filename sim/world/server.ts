@@ -10,6 +10,7 @@ import type {
   RevokeCause,
   StoreFact,
 } from '../kernel/index.ts'
+import { STATED_CAUSES } from '../kernel/trace.ts'
 import { isBuiltIn, services } from '../services/index.ts'
 import type {
   AnyService,
@@ -410,6 +411,13 @@ export class Server implements Outbox {
   }
 
   changed(cause: RevokeCause, by?: Origin): void {
+    // The checkers would take another word for a change that no request has made, and miss what that request did.
+    if (this.isOwn && !STATED_CAUSES.some((one) => one === cause)) {
+      const causes = STATED_CAUSES.map((one) => `'${one}'`).join(', ')
+      throw this.misuse(
+        `out.changed got the cause ${JSON.stringify(cause)}; expected one of ${causes}. A release or a renewal is a 'request'`,
+      )
+    }
     // If there are several reasons in one step, the first one took the grant away.
     if (this.cause !== undefined && !this.isChangeSeen) return
     this.cause = cause

@@ -156,7 +156,9 @@ describe('toHold', () => {
     for (const message of eitherWay(myLock, 'fencing', { runs: 5 })) {
       expect(unwrapped(message)).toContain('The lock does not offer this guarantee')
     }
-    for (const message of eitherWay(myLock, 'ownership', { under: ['failover'] })) {
+    for (const message of eitherWay(algorithmNamed('dynamodb-lease'), 'ownership', {
+      under: ['failover'],
+    })) {
       expect(unwrapped(message)).toContain('is untested')
       expect(unwrapped(message)).toContain('Never took effect: failover.')
     }

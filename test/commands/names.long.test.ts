@@ -35,7 +35,7 @@ describe('a hint', () => {
 
   it.each([
     ['run postgres', '(did you mean postgres-advisory?)'],
-    ['run zk', '(did you mean zk-ephemeral, zk-sequential, '],
+    ['run zk', '(did you mean zk-ephemeral, zk-read-write, '],
     ['run redis-set-px --scenario calm --guarantee effect', '(did you mean exclusion/effect?)'],
     ['run redlok', '(did you mean redlock?)'],
   ])('%s: %s', async (line, hint) => {

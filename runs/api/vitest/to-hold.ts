@@ -7,6 +7,7 @@ import { assumedOf } from '../../explain/answer/answer.ts'
 import { fuzzHere } from '../../commands/fuzz/fuzz-campaign.ts'
 import type { FuzzRequest, FuzzResult } from '../../commands/fuzz/fuzz-request.ts'
 import { sourceOf } from '../../commands/fuzz/campaign-options.ts'
+import { withBusyRuns } from '../../commands/fuzz/campaign-outcome.ts'
 import type { PlanOptions } from '../../plans/random/draw.ts'
 import { planOfRun } from '../../commands/fuzz/campaign.ts'
 import { InputError } from '../../engine/plan/errors.ts'
@@ -181,10 +182,13 @@ export const toHold = (
   const { examination, runs } = result
   const { sweep, caveats = [] } = examination
   const whyIncomplete =
-    examination.whyIncomplete ?? whyFewJudged(examination, coverage.verdicts.invariant, runs)[0]
+    examination.whyIncomplete ??
+    (failsByLimits ? whyFewJudged(examination, coverage.verdicts.invariant, runs)[0] : undefined)
   if (whyIncomplete !== undefined) throw new Error(printable(`${algorithm.name}: ${whyIncomplete}`))
   const untested = membersOf(asked).find(
-    (one) => (coverage.verdicts[one]?.held ?? 0) === 0 || !tookEffect(result, request),
+    (one) =>
+      (withBusyRuns(one, coverage.verdicts[one], examination).held ?? 0) === 0 ||
+      !tookEffect(result, request),
   )
   if (untested !== undefined) {
     const first = run(planOfRun(algorithm, sourceOf(request), 0), { algorithm })

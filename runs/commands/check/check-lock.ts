@@ -1,6 +1,6 @@
 /** Checks one lock: repeats its counterexamples, makes fresh runs, and compares both with the recorded results. */
 
-import { isOperation, isRealCode } from '#algorithms'
+import { hasInvariant, isOperation, isRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { WorkerTask } from '../fuzz/workers.ts'
 import { explainedBy, READERS } from '../../engine/endings/hold-readers.ts'
@@ -29,7 +29,7 @@ import { coverageNote, withOrigin } from './since-record.ts'
 import { recheck } from './recheck.ts'
 import { searchedOperation } from '../diff/job-failures.ts'
 import { NOT_EXAMINED } from '../../explain/examine/examined.ts'
-import { verdictOfRuns } from '../fuzz/campaign-outcome.ts'
+import { verdictOfRuns, withBusyRuns } from '../fuzz/campaign-outcome.ts'
 import { planOfRun } from '../fuzz/campaign.ts'
 import { smallestRunIn } from '../fuzz/choose-causes.ts'
 import { judgeOperation } from './check-operation.ts'
@@ -41,13 +41,15 @@ import { withinRecord } from './within-record.ts'
 const casesOf = (
   algorithm: AnyAlgorithm,
   { record }: LockTask,
-  { files, sum, planOf, explain }: CheckRuns,
+  { files, sum, planOf, explain, examined }: CheckRuns,
 ): readonly Case[] =>
   checkersOf(algorithm).map(({ guarantee }) => {
     const own = files.filter(({ counterexample }) => counterexample.guarantee === guarantee)
     const { counts = {} } = sum.guarantees[guarantee] ?? {}
     const smallest = smallestRunIn(sum, guarantee, planOf)
-    const now = own.some(isBroken) ? 'violated' : verdictOfRuns(counts)
+    const now = own.some(isBroken)
+      ? 'violated'
+      : verdictOfRuns(withBusyRuns(guarantee, counts, examined))
     return {
       guarantee,
       files: own,
@@ -113,6 +115,14 @@ const luckNote = (
     : undefined
 }
 
+/** Without its function, the guarantee has no verdict that could differ from the record. */
+const droppedInvariant = (algorithm: AnyAlgorithm, { record }: LockTask) => {
+  const recorded = record?.guarantees['invariant']
+  if (recorded === undefined || hasInvariant(algorithm)) return []
+  const message = `invariant is recorded as ${recorded}, but the model no longer states one`
+  return [difference('untested', 'invariant', message)]
+}
+
 /** What differs from the record: by guarantee, and by the names of defects that no differing guarantee shows. */
 const compared = (
   runner: Runner,
@@ -145,7 +155,7 @@ const compared = (
         file !== undefined ||
         added.every((one) => one.guarantee !== guarantee),
     )
-  const all = [...added, ...ofGuarantees]
+  const all = [...added, ...ofGuarantees, ...droppedInvariant(algorithm, task)]
   const rarer = all.filter(
     (one) => task.hasOnlyOtherRuns && record && isOnlyRarer(record, cases, one),
   )
@@ -266,6 +276,9 @@ const checkLock = (runner: Runner, task: LockTask): LockCheck => {
       ...inputs,
       ...warnings,
       ...(made.examined.caveats ?? []),
+      ...(made.examined.untestedRules ?? []).flatMap(({ title, verdict, why }) =>
+        verdict === 'untested' ? `untested (${title}): ${why}` : [],
+      ),
       ...jobErrorNotes(made.examined.sweep?.errors),
     ],
     ...given({ conditions: assumedOf(algorithm).conditions }),

@@ -2,6 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { referenceOf } from '../../engine/plan/loaded.ts'
+import { scaledServiceOf } from '../../engine/plan/lock-setup.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { statedFor } from '../../engine/plan/service-options.ts'
@@ -27,7 +28,7 @@ const adapted = (plan: Plan, algorithm: AnyAlgorithm, overrides: ClassOverrides)
   const { workload, servers, ...rest } = plan
   return {
     ...rest,
-    ...(servers === undefined || algorithm.scales === undefined ? {} : { servers }),
+    ...(servers === undefined || scaledServiceOf(algorithm) === undefined ? {} : { servers }),
     algorithm: referenceOf(algorithm),
     parameters,
     store: fencing === undefined ? {} : { fencing },

@@ -6,6 +6,7 @@ import { membersOf } from '#checkers'
 import { EXIT, exitCodeOf, weigh } from '../../engine/run/outcome.ts'
 import type { EndedRun, ExitCode, WeighedVerdicts } from '../../engine/run/outcome.ts'
 import { guaranteesOf } from '../../engine/workloads/index.ts'
+import type { ExaminationSummary } from '../../explain/examine/examined.ts'
 import type { CampaignSum, VerdictCounts } from './sum.ts'
 
 /** Contention is not a guarantee of the lock, but says whether the others were tested. */
@@ -17,6 +18,16 @@ export const verdictOfRuns = (counts: VerdictCounts): VerdictName =>
   (['violated', 'held', 'inconclusive', 'untested'] as const).find(
     (verdict) => (counts[verdict] ?? 0) > 0,
   ) ?? 'not offered'
+
+/** The verdicts of the random runs. No random run can test starvation, so for that the systematic ones count, too. */
+export const withBusyRuns = (
+  guarantee: string,
+  counts: Readonly<VerdictCounts> | undefined,
+  { verdicts }: Pick<ExaminationSummary, 'verdicts'>,
+): Readonly<VerdictCounts> => {
+  const held = guarantee === 'starvation' ? (verdicts?.[guarantee]?.held ?? 0) : 0
+  return { ...counts, ...(held > 0 && { held: held + (counts?.held ?? 0) }) }
+}
 
 /** The verdict on a guarantee over all runs. */
 interface JudgedRuns {

@@ -1,5 +1,6 @@
 /** The answer of a campaign: its findings in order, what it did not test, and its exit code. */
 
+import { isOperation } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import {
   byNumbers,
@@ -11,7 +12,7 @@ import {
 import type { Answer, Explanation } from '../../explain/answer/answer.ts'
 import { ENDING_NAMES, isDefect } from '../../engine/endings/endings.ts'
 import { explainedBy, HARMFUL } from '../../engine/endings/hold-readers.ts'
-import { campaignOutcome } from './campaign-outcome.ts'
+import { campaignOutcome, withBusyRuns } from './campaign-outcome.ts'
 import type { CampaignOutcome } from './campaign-outcome.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import { EXIT } from '../../engine/run/outcome.ts'
@@ -22,9 +23,9 @@ import { signatureOf } from '../../explain/shrink/signature.ts'
 import type { FuzzResult, ViolatedGuarantee } from './fuzz-request.ts'
 import type { VerdictCounts } from './sum.ts'
 
-const untestedIn = ({ coverage }: FuzzResult): readonly GuaranteeName[] =>
+const untestedIn = ({ coverage, examination }: FuzzResult): readonly GuaranteeName[] =>
   (Object.keys(coverage.verdicts) as GuaranteeName[]).filter((guarantee) => {
-    const counts = coverage.verdicts[guarantee] ?? {}
+    const counts = withBusyRuns(guarantee, coverage.verdicts[guarantee], examination)
     const isOffered = (counts.untested ?? 0) + (counts.inconclusive ?? 0) > 0
     return isOffered && (counts.held ?? 0) + (counts.violated ?? 0) === 0
   })
@@ -68,13 +69,20 @@ const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
   const { algorithm, found, asked, runs, mishapCount: errors, edited } = result
   // What only a systematic run has violated did not hold either.
   const shown = found.map(({ guarantee }) => [guarantee, { violated: 1 }] as const)
-  const verdicts = { ...result.coverage.verdicts, ...Object.fromEntries(shown) }
+  const starvation = withBusyRuns(
+    'starvation',
+    result.coverage.verdicts.starvation,
+    result.examination,
+  )
+  const verdicts = { ...result.coverage.verdicts, starvation, ...Object.fromEntries(shown) }
   const defective = found.flatMap((one) => (isDefect(one.ending?.name) ? one.guarantee : []))
   const { whyIncomplete } = result.examination
   const doubts = [
     ...(whyIncomplete === undefined ? [] : [whyIncomplete]),
     ...(edited.length === 0 ? [] : [`edited meanwhile: ${edited.join(', ')}`]),
-    ...whyFewJudged(result.examination, result.coverage.verdicts.invariant, runs),
+    ...(isOperation(algorithm)
+      ? whyFewJudged(result.examination, result.coverage.verdicts.invariant, runs)
+      : []),
   ]
   const accepted = acceptedIn(result)
   const all = {

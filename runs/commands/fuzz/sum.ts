@@ -264,7 +264,8 @@ export const addRun = (sum: CampaignSum, run: number, plan: Plan, result: RunRes
   }
   let failing: RunEntry | undefined
   for (const { guarantee, verdict, measures } of verdicts) {
-    if (guarantee === 'invariant') addJobs(sum, measures['jobs'], measures['returned'])
+    if (guarantee === 'invariant' && 'jobs' in measures)
+      addJobs(sum, measures['jobs'], measures['returned'])
     const known = guaranteeIn(sum, guarantee)
     known.counts[verdict] = (known.counts[verdict] ?? 0) + 1
     if (guarantee === 'contention' && verdict === 'held') sum.contended++

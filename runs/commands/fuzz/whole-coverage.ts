@@ -5,7 +5,7 @@ import { parametersOf } from '../../engine/plan/resolve.ts'
 import type { GuaranteeName, VerdictName } from '#checkers'
 import { membersOf } from '#checkers'
 import { isDoubtful } from '../../engine/run/outcome.ts'
-import { matrixGuarantees, verdictOfRuns } from './campaign-outcome.ts'
+import { matrixGuarantees, verdictOfRuns, withBusyRuns } from './campaign-outcome.ts'
 import type { AnsweredCampaign } from './fuzz-outcome.ts'
 
 export interface WholeVerdict {
@@ -22,7 +22,7 @@ export const wholeVerdicts = (result: AnsweredCampaign): readonly WholeVerdict[]
     (guarantee) => {
       const [random, systematic] = [coverage.verdicts[guarantee], examination.verdicts?.[guarantee]]
       const isShown = answer.findings.some((one) => one.guarantee === guarantee)
-      const ofRandom = verdictOfRuns(random ?? {})
+      const ofRandom = verdictOfRuns(withBusyRuns(guarantee, random, examination))
       // The exit code goes by the random runs, so what they have left open stays so.
       const isOpen = runs > 0 && isDoubtful(algorithm, { guarantee, verdict: ofRandom }, asked)
       const held = (random?.held ?? 0) + (isOpen ? 0 : (systematic?.held ?? 0))

@@ -1,6 +1,5 @@
 /** Turns a search into its result: the harmful pause in words, or why the runs show nothing. */
 
-import { isRealCode } from '#algorithms'
 import type { Verdict } from '#checkers'
 import type { FactEvent } from '#sim'
 import { harmOf } from '../../explain/shrink/cause.ts'
@@ -40,9 +39,7 @@ const handOver = (
     ({ kind, atMs }) => kind === 'service-renewed' && atMs < revoked.atMs,
   )?.atMs
   const renewedLeaseMs = Number((revoked.atMs - (renewedMs ?? -Infinity)).toPrecision(3))
-  // A model has one TTL, which its parameter sets.
-  if (isRealCode(runs.setup.lock) && renewedLeaseMs < mostOfLeaseMs)
-    return { how: 'expired', renewedLeaseMs }
+  if (renewedLeaseMs < mostOfLeaseMs) return { how: 'expired', renewedLeaseMs }
   const hasRunOut = renews && usedMs + nextMs - (moment?.atMs ?? 0) >= mostOfLeaseMs
   const told = ofFirst.find((fact) => fact.kind === 'lost')?.why
   return hasRunOut ? { how: 'given-up', told } : { how: 'cut-short' }

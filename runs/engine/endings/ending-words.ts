@@ -25,6 +25,8 @@ const WORDS: Readonly<Record<EndingName, string>> = {
   'stale-snapshot': 'a holder reads data from before its lock',
   'ends-process': 'the lock ends its own process',
   'never-returns': 'a release never returns',
+  starves: 'a client keeps asking, and never gets the lock',
+  'breaks-invariant': 'the data of the servers violate the invariant',
   race: 'the jobs go wrong although nothing fails',
   interrupted: 'the jobs go wrong after a broken connection or a crash',
   repeated: 'a fault makes due work run twice',
@@ -38,6 +40,7 @@ const WORDS: Readonly<Record<EndingName, string>> = {
   failover: 'a replica is promoted',
   clock: 'a clock jumps or is wrong',
   stuck: 'a dead connection seems to be alive',
+  unfair: 'other clients keep getting the lock first',
   setting: 'the servers run with a special setting',
 }
 

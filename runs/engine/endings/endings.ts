@@ -26,6 +26,8 @@ const DEFECTS = [
   'stale-snapshot',
   'ends-process',
   'never-returns',
+  'starves',
+  'breaks-invariant',
   /** The operation fails without a fault, or with a delay of at most 1 s that is well within the lease. */
   'race',
   /** The operation fails after a broken connection or a crash. */
@@ -61,6 +63,8 @@ export const LIMITS = [
   'stuck',
   /** The servers ran with a special setting, such as an idle timeout or a pooler. */
   'setting',
+  /** The lock does not claim to be free of starvation, and other clients keep getting it first. */
+  'unfair',
 ] as const
 
 /** The name of a limit. */
@@ -132,7 +136,8 @@ export interface Breach {
   /** A more specific repair, if the facts show its condition. */
   readonly hint?: Hint | undefined
   /** For a rule that guesses at intent: the declaration that settles it. */
-  readonly declaration?: Readonly<Record<'intent' | 'inModule' | 'inModel', string>> | undefined
+  readonly declaration?:
+    { readonly intent: string; readonly inModel: string; readonly inModule?: string } | undefined
 }
 
 /** How a hold ended, as plain data. */

@@ -15,7 +15,7 @@ export interface FailedRun {
   readonly plan: Plan
   readonly facts: readonly FactEvent[]
   readonly spans: readonly FaultSpan[]
-  /** Whether a server that crashes keeps what it has acknowledged. */
+  /** Whether a server that crashes keeps what it has acknowledged, by its options. For a user's service, only the run shows that. */
   readonly isDurable: boolean
   /** The replicas of real code do not count. */
   readonly hasOneServer: boolean

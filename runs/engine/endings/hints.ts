@@ -115,6 +115,7 @@ export const UNTESTED_HINTS = {
   compareSwapped: 'take the lock only if GETSET returns the value that GET has returned',
   tokenWithLock: 'give each grant a higher token, in the step that takes the lock',
   serverClock: 'let the server compute and compare the expiry, by its own clock',
+  serveInOrder: 'serve waiting clients in the order in which they have asked',
   keepConnection: 'keep the connection that has the lock open, and in use',
 } as const
 

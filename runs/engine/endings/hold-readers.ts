@@ -109,6 +109,20 @@ const wrongTokens: Reader = (run) => {
   return isPlainLock(run.measured) ? firstBreach((rule) => rule.wrongTokens?.(run)) : undefined
 }
 
+const starvedClient: Reader = (run, { events }) => {
+  const [asked, last] = [events.find((one) => one.kind === 'acquiring'), events.at(-1)]
+  if (asked === undefined || last === undefined) return undefined
+  return (
+    firstBreach((rule) => rule.starvedClient?.(run, asked, last.atMs)) ??
+    endingBy('unfair', { client: asked.node })
+  )
+}
+
+const failedInvariant: Reader = (run, { events }) => {
+  const failed = events.find((one) => one.kind === 'invariant-failed')
+  return failed && firstBreach((rule) => rule.failedInvariant?.(run, failed))
+}
+
 /** The guarantees whose violations are about a hold. */
 export const READERS: { readonly [Guarantee in GuaranteeName]?: Reader } = {
   'exclusion/effect': interference,
@@ -118,6 +132,8 @@ export const READERS: { readonly [Guarantee in GuaranteeName]?: Reader } = {
   fencing: wrongTokens,
   ownership: foreignRequest,
   'deadlock-freedom': longWait,
+  starvation: starvedClient,
+  invariant: failedInvariant,
 }
 
 /** The guarantee whose violation explains that of another: an update is lost because two holds interfered. */

@@ -22,6 +22,7 @@ export interface HoldRecord {
   enteredMs?: number
   token?: number | undefined
   validUntilMs?: number | undefined
+  isShared?: boolean | undefined
   /** When its client was told that it had lost the lock. */
   toldMs?: number
   /** Whether its work has thrown an error. */
@@ -77,6 +78,7 @@ export const holdRecordsAt = (
       case 'granted':
         hold.enteredMs = atMs
         hold.token = event.token
+        hold.isShared = event.shared
         hold.validUntilMs = event.validUntilMs
         break
       case 'lost':

@@ -1,7 +1,7 @@
 /** The ways in which a correct lock meets the limits of its kind, each with its words. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { servicesOf } from '../plan/lock-setup.ts'
+import { isNewService, servicesOf } from '../plan/lock-setup.ts'
 import type { Ending, EndingName } from './endings.ts'
 
 interface Way {
@@ -27,6 +27,10 @@ const WAYS = {
     what: (servers, hasDisk) =>
       `${servers} ${hasDisk ? 'loses its disk' : 'restarts without its data'}`,
   },
+  'own-server-forgets': {
+    name: 'forgets',
+    what: (servers) => `${servers} restarts and forgets the lock`,
+  },
   'member-forgets': { name: 'forgets', what: (servers) => `a server of ${servers} loses its disk` },
   'unsafe-commit': { name: 'forgets', what: (servers) => `${servers} loses its last commits` },
   unlogged: { name: 'forgets', what: (servers) => `${servers} loses its unlogged tables` },
@@ -49,6 +53,7 @@ const WAYS = {
   pooler: { name: 'setting', what: () => 'a pooler shares sessions (PgBouncer)' },
   'pooler-refuses': { name: 'setting', what: () => 'PgBouncer: "unsupported startup parameter"' },
   setting: { name: 'setting', what: (servers) => `${servers} runs with a special setting` },
+  unfair: { name: 'unfair', what: () => 'other clients keep getting the lock first' },
 } as const satisfies Readonly<Record<string, Way>>
 
 /** The failures of an operation. */
@@ -86,5 +91,7 @@ export const endingText = (algorithm: AnyAlgorithm, { way, breach }: Ending): st
   if (breach !== undefined) return breach.text
   const [first] = servicesOf(algorithm).values()
   const { what }: Way = ALL_WAYS[way as WayName]
-  return what(first?.service.nodeName ?? 'the server', first?.service.name === 'sql')
+  const hasDisk =
+    first !== undefined && (first.service.name === 'sql' || isNewService(first.service))
+  return what(first?.service.nodeName ?? 'the server', hasDisk)
 }

@@ -2,7 +2,7 @@
 
 import { ALMOST_OVER } from '#checkers'
 import { roundedDuration } from '../plan/fault-words.ts'
-import { isClient, isPlainLock, workMaxMsOf } from '../plan/lock-setup.ts'
+import { hasOwnService, isClient, isPlainLock, workMaxMsOf } from '../plan/lock-setup.ts'
 import { hasFailedOver, hasWrongClock, isStoppingAt, serverFailure } from './failed-run.ts'
 import type { FailedRun, Revoked } from './failed-run.ts'
 import { HINDRANCES, hindrancesOf, RACE_MS } from './hindrances.ts'
@@ -65,7 +65,7 @@ export const leaseWords = ({ measured, setup }: FailedRun): string =>
 export const isYoung = (
   run: FailedRun,
   { renewedMs = 0 }: HoldRecord,
-  { atMs }: Revoked,
+  { atMs }: Pick<Revoked, 'atMs'>,
 ): boolean =>
   atMs - renewedMs <
   ALMOST_OVER * (isPlainLock(run.measured) ? workMaxMsOf(run.setup) : run.setup.ttlMs)
@@ -86,16 +86,14 @@ const isForeign = (run: FailedRun, hold: HoldRecord, revoked: Revoked, usedMs: n
 }
 
 const isToldBy = ({ measured, facts }: FailedRun, hold: HoldRecord, atMs: number): boolean =>
-  isPlainLock(measured) &&
-  measured.takesLost === true &&
-  (finalRecordOf(facts, hold).toldMs ?? Infinity) <= atMs + RACE_MS
+  isPlainLock(measured) && (finalRecordOf(facts, hold).toldMs ?? Infinity) <= atMs
 
 /** A client may end its lease during the work: if the holder is told, or the lease is over. */
 const endsOwnLease = (run: FailedRun, hold: HoldRecord, revoked: Revoked): boolean =>
   run.measured.carrier === 'lease' &&
   revoked.by?.client === hold.client &&
   revoked.atMs < (hold.releasingMs ?? Infinity) &&
-  (isToldBy(run, hold, revoked.atMs) ||
+  (isToldBy(run, hold, revoked.atMs + RACE_MS) ||
     (run.measured.renewal === 'none' &&
       revoked.by.hold === hold.name &&
       !isYoung(run, hold, revoked)))
@@ -199,21 +197,49 @@ const endsByJump = (
   )
 }
 
+/** A lock that outlasts errors has no reason to give up after one lost message. It takes its own renewal for that of another client. */
+const misleads = ({ measured }: FailedRun, { fault }: Hindered): boolean =>
+  measured.triesToTheEnd === true && fault.kind === 'message' && fault.action === 'lose'
+
 const excuseOfExpiry = (run: FailedRun, lost: LostGrant, atMs: number): WayName | undefined => {
   const { ttlMs: leaseMs, renews } = run.setup
   const { hold, usedMs } = lost
   if (endsByJump(run, hold, atMs)) return 'clock'
   const hindered = hindrancesOfLease(run, lost)
   if (!renews && hindered.length > 0) return lateBy(hindered)
-  // A holder that is told in time may give up at the first error.
+  // A lock may give up at the first error if it warns its holder before the lease ends.
   const isTold = isToldBy(run, hold, atMs)
-  const lasting = hindered.filter(({ toMs }) => isTold || atMs - toMs < TIME_TO_RENEW * leaseMs)
+  const lasting = hindered.filter(
+    (one) => (isTold && !misleads(run, one)) || atMs - one.toMs < TIME_TO_RENEW * leaseMs,
+  )
   const how = HINDRANCES.find((name) => lasting.some((one) => one.how === name))
   if (how !== undefined) return how
   if (hasWrongClock(run, usedMs)) return 'clock'
   const missingMs = leaseMs - (atMs - (hold.grantedMs ?? 0))
   if (missingMs > (1 - ALMOST_OVER) * leaseMs && wasHeldUp(run, hold, missingMs)) return 'delayed'
   return isLongWork(run, hold, atMs) ? 'long-work' : undefined
+}
+
+/** The ways of `serverFailure` which say that a server has restarted with its data. */
+const isRestart = (way: WayName | undefined): boolean => way === 'delayed' || way === 'cut-off'
+
+/** The limit behind a grant that a server has lost. A user's server has forgotten it if the next client got the lock before the lease was over. */
+const excuseOfLoss = (run: FailedRun, lost: LostGrant, { atMs }: Revoked): WayName | undefined => {
+  const { hold, usedMs } = lost
+  const failure = serverFailure(run, usedMs)
+  if (failure === undefined || !hasOwnService(run.setup)) return failure
+  const nextMs =
+    run.facts.find(
+      (one) => one.kind === 'service-granted' && one.hold !== hold.name && one.atMs >= atMs,
+    )?.atMs ?? usedMs
+  if (isYoung(run, hold, { atMs: nextMs })) {
+    if (!isRestart(failure)) return failure
+    return hasWrongClock(run, usedMs) ? 'clock' : 'own-server-forgets'
+  }
+  // A server that waits for a lease after its restart needs no disk.
+  if (failure === 'failover') return failure
+  if (run.setup.renews) return 'cut-off'
+  return isLongWork(run, hold, nextMs) ? 'long-work' : lateBy(hindrancesOfLease(run, lost))
 }
 
 const excuseOf = (run: FailedRun, lost: LostGrant): WayName | undefined => {
@@ -228,11 +254,15 @@ const excuseOf = (run: FailedRun, lost: LostGrant): WayName | undefined => {
     case 'crashed':
       // Only a write that was under way outlives its client.
       return 'delayed'
-    case 'standing':
-      return isWriteLate(run, hold, usedMs) ? 'delayed' : serverFailure(run, usedMs)
+    case 'standing': {
+      if (isWriteLate(run, hold, usedMs)) return 'delayed'
+      const failure = serverFailure(run, usedMs)
+      // A server that still has one grant after its restart must not give a second one.
+      return isRestart(failure) && hasOwnService(run.setup) ? undefined : failure
+    }
     case 'lost':
       if (wasAborted(run, hold, revoked)) return 'aborted'
-      return serverFailure(run, usedMs) ?? (hasWorkFailed(run, hold) ? 'delayed' : undefined)
+      return excuseOfLoss(run, lost, revoked) ?? (hasWorkFailed(run, hold) ? 'delayed' : undefined)
     case 'own':
       return isWriteLate(run, hold, revoked.atMs) ? 'delayed' : undefined
     case 'session': {

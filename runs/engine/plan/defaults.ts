@@ -86,6 +86,13 @@ export const withMoreWork = (
   }
 }
 
+/** The plan in which the clients with these numbers only read. */
+export const withReaders = (plan: Plan, readers: number[]): Plan => ({
+  ...plan,
+  workload:
+    readers.length === 0 ? omitted(plan.workload, 'readers') : { ...plan.workload, readers },
+})
+
 /** The fields that were given: an absent field is not the same as an undefined one. */
 export const given = <Fields extends object>(fields: Fields) =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as {

@@ -1,7 +1,8 @@
 /** The two descriptions of a lock: what it declares, with the nodes and times that follow from that, and what was measured. */
 
 import type { AnyAlgorithm, ObservedCode } from '#algorithms'
-import { serverNames, services } from '#sim'
+import { isRealCode } from '#algorithms'
+import { isBuiltIn, serverNames, services } from '#sim'
 import type { AnyService, FaultTargets } from '#sim'
 import { InputError } from './errors.ts'
 import type { Parameters } from './fencing.ts'
@@ -48,6 +49,10 @@ export interface MeasuredLock extends ObservedCode {
   /** What ends the lock of a client that has crashed. */
   readonly carrier: 'lease' | 'connection' | 'nothing'
   readonly reactsToStop: boolean
+  /** Whether a model that reports no loss goes on renewing a session after its server has ended it. */
+  readonly ignoresSessionEnd?: boolean
+  /** Whether a model that cannot reach its servers keeps trying until its lease has ended, instead of giving up. */
+  readonly triesToTheEnd?: boolean
   /**
    * Whether a hold is meant to outlast its lease. `tries`: a holder keeps sending requests. Undefined
    * for schedulers and job queues, and for work that never ends.
@@ -57,6 +62,10 @@ export interface MeasuredLock extends ObservedCode {
 
 /** Whether its clients take it, work and release it at their own pace. Only then can rules tell what it is meant to do. */
 export const isPlainLock = ({ renewal }: MeasuredLock): boolean => renewal !== undefined
+
+/** The setup of a model that renews its lease without declaring that, as if it did. */
+export const asMeasured = (setup: LockSetup, { renewal }: MeasuredLock): LockSetup =>
+  renewal === 'renews' && !setup.renews ? { ...setup, renews: true, holdMaxMs: Infinity } : setup
 
 /** How long a job may take without a renewal. */
 export const workMaxMsOf = ({ ttlMs, holdMaxMs }: LockSetup): number => Math.min(ttlMs, holdMaxMs)
@@ -91,18 +100,57 @@ export const servicesOf = ({ needs }: AnyAlgorithm): ReadonlyMap<string, NeededS
     ]),
   )
 
+/** The service whose number of servers can vary: the declared one, or else the only one that can have a replica, if it has one server. */
+export const scaledServiceOf = (algorithm: AnyAlgorithm): string | undefined => {
+  // For real code, `scales` is measured.
+  if (algorithm.scales !== undefined || isRealCode(algorithm)) return algorithm.scales
+  const [only, ...others] = [...servicesOf(algorithm)].filter(
+    ([, { service }]) => service.replicas !== undefined,
+  )
+  return others.length === 0 && only?.[1].servers === 1 ? only[0] : undefined
+}
+
+/** The options with which a lock starts these servers, unless a plan has others. */
+export const ownOptionsOf = (
+  { algorithm, parameters }: Pick<LockSetup, 'algorithm' | 'parameters'>,
+  { service, definition }: ServerGroup,
+): Readonly<Record<string, unknown>> => ({
+  ...(definition.options as object),
+  ...algorithm.services?.(parameters as never)[service],
+})
+
+/** Whether the lock itself makes these servers a leader and its replicas. */
+export const isReplicated = (setup: LockSetup, group: ServerGroup): boolean => {
+  const { replicas, options } = group.definition
+  if (replicas === undefined) return false
+  const [own, usual] = [ownOptionsOf(setup, group), options as Readonly<Record<string, unknown>>]
+  const names = Object.keys(replicas)
+  return (
+    names.some((name) => own[name] !== usual[name]) ||
+    names.every((name) => own[name] === replicas[name])
+  )
+}
+
+/** Whether a service is the user's, and no copy of a built-in one. */
+export const isNewService = ({ name }: AnyService): boolean => !Object.hasOwn(services, name)
+
+/** Whether a model runs on such a service, or on a changed copy of a built-in one. Only runs can show how that behaves. */
+export const hasOwnService = ({ algorithm, groups }: LockSetup): boolean =>
+  !isRealCode(algorithm) && groups.some(({ definition }) => !isBuiltIn(definition))
+
 /** The servers that a lock needs. `--servers` sets their number if the lock allows different ones. */
 export const groupsOf = (
   algorithm: AnyAlgorithm,
   servers: number | undefined,
 ): readonly ServerGroup[] => {
-  if (servers !== undefined && algorithm.scales === undefined) {
+  const scaled = servers === undefined ? undefined : scaledServiceOf(algorithm)
+  if (servers !== undefined && scaled === undefined) {
     throw new InputError(
       `"servers": ${algorithm.name} runs on a fixed number of servers; leave the field out`,
     )
   }
   return [...servicesOf(algorithm)].map(([service, { service: definition, servers: count }]) => {
-    const size = service === algorithm.scales ? (servers ?? count) : count
+    const size = service === scaled ? (servers ?? count) : count
     return { service, definition, nodes: serverNames(definition.nodeName, size) }
   })
 }

@@ -4,6 +4,7 @@ import { faults as faultKinds } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import * as v from 'valibot'
 import { earlierDefaults } from './earlier-defaults.ts'
+import { withFaultsOf } from './earlier-faults.ts'
 import { InputError, unknownName } from './errors.ts'
 import { readBySchema, SCHEMA_FIELD } from './issues.ts'
 import type { Contents } from './issues.ts'
@@ -170,6 +171,8 @@ export const planSchema = v.strictObject({
       roundsWorkMs: v.optional(msList),
       /** Clients ask for the lock only when work is due. Default: as a scheduler declares it; for other locks, all the time. */
       due: v.optional(dueSchema),
+      /** For a read/write lock: the numbers of the clients that only read, such as `[1, 3]`. Its model sees that as `me.reads`. */
+      readers: v.optional(v.array(whole(1, 10_000), 'a list of numbers of clients')),
       /** For each client, its jobs in order. They replace its `rounds`. For a scheduler, each is one of the due times; for a worker of a queue, one of the jobs that it gets. */
       scripts: v.optional(v.array(v.array(turnSchema, 'a list of jobs'), 'a list for each client')),
     }),
@@ -279,7 +282,7 @@ export const parsePlan = (input: unknown): Plan => {
   if (read.locksim === undefined) return read
   const { locksim, ...plan } = read
   return {
-    ...plan,
+    ...withFaultsOf(plan, locksim),
     parameters: { ...earlierDefaults(plan.algorithm, locksim), ...plan.parameters },
   }
 }

@@ -148,7 +148,7 @@ describe('a store that checks tokens', () => {
     [
       'redis-set-px',
       'all',
-      'these locks give tokens: consul-session, etcd-mutex, hazelcast-fenced-lock, redisson-fenced, zk-sequential',
+      'these locks give tokens: consul-session, etcd-mutex, hazelcast-fenced-lock, redisson-fenced, zk-read-write, zk-sequential',
     ],
     ['two-phase-commit', 'writes', 'two-phase-commit is a commit protocol, which has no store'],
     ['two-phase-commit', 'compare', 'two-phase-commit is a commit protocol, which has no store'],

@@ -86,6 +86,20 @@ export const requestBehindChange = ({ requests, indexOf }: RequestLog, change: F
 }
 
 const OF_CALL_MAX = 4
+const OF_STATE_MAX = 6
+
+/** Any request may have led to a state, whether or not it has changed the holder. Of a client's polls, the last is enough. */
+const ofState = (past: readonly LoggedRequest[]): readonly RequestGroup[] => {
+  const keyOf = (one: LoggedRequest) => [one.client, one.line, one.reply, effectOf(one)].join()
+  const groups = grouped(past)
+  const last = new Map(groups.map((group) => [keyOf(group.volley[0]), group]))
+  return groups
+    .filter((group) => {
+      const [first] = group.volley
+      return effectOf(first) !== 'none' || last.get(keyOf(first)) === group
+    })
+    .slice(-OF_STATE_MAX)
+}
 
 const isCleanUp = ({ verb, reply }: LoggedRequest): boolean =>
   /^(?:BEGIN|ROLLBACK|MULTI)$/i.test(verb) || reply === 'QUEUED'
@@ -156,6 +170,7 @@ export const decidingRequests = (
 ): readonly RequestGroup[] => {
   const { atMs = Infinity } = breach
   const past = requests.filter((one) => one.atMs <= atMs)
+  if (rule === 'keeps-invariant') return ofState(past)
   const changes = past.filter(
     (one) => effectOf(one) !== 'none' && (one.handledMs ?? Infinity) <= atMs,
   )

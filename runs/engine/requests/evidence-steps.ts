@@ -15,6 +15,7 @@ import { effectOf, requestBehindChange, withRequests, writerOf } from './decidin
 import type { RequestGroup } from './deciding-requests.ts'
 import type { Evidence } from './evidence.ts'
 import { keptGrantsIn } from './kept-grants.ts'
+import { requestText } from './message-rows.ts'
 import type { LoggedRequest, ProcessEnd, RequestLog } from './request-log.ts'
 import { requestSteps } from './request-step.ts'
 
@@ -28,10 +29,10 @@ const factText = (fact: FactEvent, facts: readonly FactEvent[]): string | undefi
   switch (fact.kind) {
     case 'granted': {
       const other = [...holdRecordsAt(facts.slice(0, facts.indexOf(fact)), atMs).values()].find(
-        isWorking,
+        (one) => isWorking(one) && !(one.isShared === true && fact.shared === true),
       )
       const token = fact.token === undefined ? '' : ` with token ${fact.token}`
-      return `${node} gets the lock${token}${other === undefined ? '' : `, while ${other.client} still works`}`
+      return `${node} gets the lock${fact.shared === true ? ' as a reader' : ''}${token}${other === undefined ? '' : `, while ${other.client} still works`}`
     }
     case 'service-revoked':
       if (keptGrantsIn(facts).has(fact)) return undefined
@@ -46,6 +47,8 @@ const factText = (fact: FactEvent, facts: readonly FactEvent[]): string | undefi
       return `${node} releases only its inner lock`
     case 'work-blocked':
       return `the work of ${node} ${fact.timedOut ? 'times out while it waits' : 'still waits'} for ${fact.on}`
+    case 'invariant-failed':
+      return `the invariant fails on ${node}`
     case 'denied':
       return `the acquire of ${node} fails`
     case 'released':
@@ -138,6 +141,29 @@ const withoutKnownHolders = (steps: Evidence): Evidence => {
   })
 }
 
+/** A reader that has come or gone may have changed the data of those who clash, because readers share them. */
+const ofOtherReaders = (
+  { facts, requests }: RequestLog,
+  clashing: readonly (string | undefined)[],
+  atMs: number,
+): readonly LoggedRequest[] => {
+  const reader = [...holdRecordsAt(facts, atMs).values()].findLast(
+    ({ name, isShared }) => isShared === true && !clashing.includes(name),
+  )
+  return requests.filter(
+    (one) => one.hold === reader?.name && one.atMs <= atMs && /takes|frees/.test(effectOf(one)),
+  )
+}
+
+const PEER_MESSAGES_MAX = 4
+
+/** The last messages between a user's servers, which may have led to their state. */
+const peerSteps = ({ peerMessages }: RequestLog) =>
+  peerMessages.slice(-PEER_MESSAGES_MAX).map(({ node, from, body, ...at }) => ({
+    ...at,
+    text: `${node} receives from ${from}: ${requestText(body)}`,
+  }))
+
 /** A daemon by its node, and any other process by its name and its client. */
 export const processName = ({ node, name }: ProcessEnd): string =>
   isClient(node) ? `the background process "${name}" of ${node}` : `the background process ${node}`
@@ -152,7 +178,12 @@ export const evidenceOf = (
     isWait,
     waiter,
     showsHolder,
-  }: Pick<Witness, 'events'> & Pick<Scope, 'waiter'> & Record<'isWait' | 'showsHolder', boolean>,
+    alsoShown,
+  }: Pick<Witness, 'events'> & { readonly alsoShown: readonly FactEvent[] } & Pick<
+      Scope,
+      'waiter'
+    > &
+    Record<'isWait' | 'showsHolder', boolean>,
 ): Evidence => {
   const { facts, indexOf } = log
   const dead = [...holdRecordsAt(facts, atMs).values()].filter(
@@ -175,7 +206,9 @@ export const evidenceOf = (
         : (isOwn && fact.atMs <= atMs) || fact === freed
     const isReturn = fact.kind === 'denied' || fact.kind === 'released'
     const text =
-      isShown && (!isReturn || (isWait && wasGranted)) ? factText(fact, facts) : undefined
+      (isShown || alsoShown.includes(fact)) && (!isReturn || (isWait && wasGranted))
+        ? factText(fact, facts)
+        : undefined
     const silence =
       isSilent && 'hold' in fact && fact.hold === hold
         ? SILENCES[`${stage} ${fact.kind}`]
@@ -209,6 +242,7 @@ export const evidenceOf = (
       index: at.index,
       text: `${node} is notified: ${text}`,
     })),
+    ...(alsoShown.some(({ kind }) => kind === 'invariant-failed') ? peerSteps(log) : []),
     ...[lastOfSilent(log, scope) ?? []].flat().map(({ client, ...at }) => ({
       ...at,
       text: `the acquire of ${client} sends nothing more, and does not return`,
@@ -218,9 +252,10 @@ export const evidenceOf = (
       index: end.index,
       text: `${processName(end)} ends`,
     })),
-    ...withRequests(log, context.groups, [...context.single.filter(isNew), ...removals]).flatMap(
-      (group) => requestSteps(log, group, { showsHolder, harmMs: atMs }),
-    ),
+    ...withRequests(log, context.groups, [
+      ...[...context.single, ...ofOtherReaders(log, holds, atMs)].filter(isNew),
+      ...removals,
+    ]).flatMap((group) => requestSteps(log, group, { showsHolder, harmMs: atMs })),
     ...log.poolWaits.flatMap(({ client, what, ...at }) =>
       stage === 'acquire' && senders.includes(client)
         ? { ...at, text: `${client} waits for ${what}` }

@@ -2,6 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { isRealCode } from '#algorithms'
+import { services } from '#sim'
 import type { Caller, Connection, FactEvent, KeyAccess, Reply, TraceEvent } from '#sim'
 import { CONNECTION_BREAKS } from '#sim'
 import { RACE_MS } from '../endings/hindrances.ts'
@@ -42,6 +43,9 @@ export type ProcessEnd = TracePosition & Readonly<Record<'node' | 'name' | 'hold
 export interface RequestLog extends TracedRun {
   /** What servers have sent to clients without being asked. */
   readonly pushes: readonly (TracePosition & { readonly node: string; readonly body: unknown })[]
+  /** What the servers of a user's service have sent to each other. */
+  readonly peerMessages: readonly (TracePosition &
+    Readonly<Record<'node' | 'from', string>> & { readonly body: unknown })[]
   /** The ends of the daemons and background processes of a model. */
   readonly processEnds: readonly ProcessEnd[]
   /** In the order of sending. */
@@ -125,7 +129,7 @@ const ownEffect = (events: readonly TraceEvent[], request: TracedRequest, notes:
     .findIndex((one) =>
       one.kind === 'server-granted'
         ? one.hold === request.hold
-        : 'by' in one && one.by?.hold === request.hold,
+        : 'by' in one && 'hold' in one && one.by?.hold === request.hold,
     )
   if (change < 0) return { done, before: lastState }
   const index = arrived.index + change
@@ -150,6 +154,9 @@ const logOf = (
   const { algorithm } = traced.result
   const mask = algorithm.realCode?.hooks.mask ?? ((text: string) => text)
   const replies = answersOf(events, replyTo)
+  const own = traced.result.setup.nodes.servers.flatMap(({ service, nodes }) =>
+    Object.hasOwn(services, service) ? [] : nodes,
+  )
   const requests = traced.requests
     // The end of the run has cut off the last replies.
     .filter((one) => one.reply !== undefined || one.atMs < traced.result.endedAtMs - RACE_MS)
@@ -182,8 +189,32 @@ const logOf = (
     pushes: events.flatMap((one, index) =>
       one.kind === 'push-arrived' ? { atMs: one.atMs, node: one.node, body: one.body, index } : [],
     ),
+    peerMessages: events.flatMap((one, index) =>
+      one.kind === 'peer-arrived' && own.includes(one.node)
+        ? { atMs: one.atMs, node: one.node, from: one.from, body: one.body, index }
+        : [],
+    ),
     processEnds: isRealCode(algorithm) ? [] : processEnds,
     indexOf: (fact) => indices.get(fact) ?? 0,
+  }
+}
+
+/** The log as it was at a fact. A request that is answered later has no reply yet. */
+export const logUntil = (log: RequestLog, fact: FactEvent): RequestLog => {
+  const last = log.indexOf(fact)
+  const isPast = ({ index }: TracePosition): boolean => index <= last
+  return {
+    ...log,
+    facts: log.facts.slice(0, log.facts.indexOf(fact) + 1),
+    pushes: log.pushes.filter(isPast),
+    peerMessages: log.peerMessages.filter(isPast),
+    requests: log.requests
+      .filter(({ sent }) => isPast(sent))
+      .map((one) =>
+        isPast(one.done)
+          ? one
+          : { ...one, reply: 'no reply yet', before: undefined, after: undefined, done: one.sent },
+      ),
   }
 }
 

@@ -1,14 +1,17 @@
 /** Follows each request of a run to the lock's servers: its hold, its reply and its effect. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { givesOf } from '#algorithms'
 import type { FactEvent, FactKind, Origin, StallPoints, TraceEvent } from '#sim'
 import type { HoldStage } from '../endings/endings.ts'
 import { STORE } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
+import { parametersOf } from '../plan/resolve.ts'
 import { leaseOf } from '../run/resolve-plan.ts'
 import type { RunOptions, RunRecorder, RunResult, RunWithFacts } from '../run/run-plan.ts'
 import { answersOf, isUpkeep } from './message-rows.ts'
 import { followPermits } from './permit-effects.ts'
+import { followReaders } from './reader-effects.ts'
 import { sqlReplyOf } from './sql-text.ts'
 
 /** Who has the lock on one server, and until when, if the server knows that. */
@@ -40,7 +43,7 @@ export interface TracedRequest {
   handledMs?: number
   before?: LockState | undefined
   after?: LockState | undefined
-  /** For a semaphore: all its holders, in words. */
+  /** For a semaphore or a read/write lock: all its holders, in words. */
   permits?: { readonly before?: string; readonly after?: string }
 }
 
@@ -138,9 +141,10 @@ export const requestRecorder = (
   const [facts, events]: [FactEvent[], TraceEvent[]] = [[], []]
   const requests = new Map<number, TracedRequest>()
   const stages = followStages()
+  const isReadWrite = givesOf(algorithm, parametersOf(algorithm, plan.parameters)).shared === true
   const seeEffect = algorithm.realCode?.observed.semaphore
     ? followPermits(requests, leaseOf(algorithm, plan.parameters))
-    : followEffects(requests)
+    : (isReadWrite ? followReaders : followEffects)(requests)
   let origin: Origin | undefined
   let deadlineMs = 0
   const steps = new Map<string, number>()

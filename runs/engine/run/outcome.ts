@@ -66,6 +66,8 @@ export const decides = (
   isAsked(guarantee, asked) ||
   defective.includes(guarantee) ||
   NEEDED_BY_ALL.some((name) => name === guarantee) ||
+  // Only what states an invariant has a verdict on it.
+  guarantee === 'invariant' ||
   isClaimed(lock, guarantee) ||
   (lock.claims.length === 0 && NEEDED_WITHOUT_CLAIMS.includes(guarantee))
 

@@ -1,6 +1,6 @@
 /** The setup of a run: everything that a checker or a report needs to know about the lock, without its code. A trace begins with it. */
 
-import { givesOf, isOperation, leaseMsOf } from '#algorithms'
+import { givesOf, hasInvariant, isOperation, leaseMsOf } from '#algorithms'
 import type { DueTimes, FaultReach, RunHeader } from '#checkers'
 import { faults } from '#sim'
 import * as v from 'valibot'
@@ -24,7 +24,15 @@ export const SETUP = {
     /** Every parameter, defaults included. */
     parameters: v.record(v.string(), setting),
     /** What its grants contain: a fencing token, an end of validity; and whether the holder may take the lock again. */
-    gives: v.object({ token: v.boolean(), validity: v.boolean(), reentry: v.boolean() }),
+    gives: v.object({
+      token: v.boolean(),
+      validity: v.boolean(),
+      reentry: v.boolean(),
+      /** Set for a read/write lock. */
+      shared: v.exactOptional(v.boolean()),
+    }),
+    /** Set if it states an invariant on the data of its servers. */
+    hasInvariant: v.exactOptional(v.boolean()),
     /** How old a grant must be before others may remove it, in ms; null if never, and in old traces. */
     leaseMs: v.optional(v.nullable(v.pipe(v.number(), v.finite())), null),
     /** What a client must have done to be in the lock's queue; null if there is no queue. */
@@ -88,7 +96,13 @@ export const setupOf = (resolved: ResolvedPlan): RunSetup => {
   const { name, claims } = algorithm
   const { semaphore, holderBy } = algorithm.realCode?.observed ?? {}
   const { kind } = workloadOf(algorithm)
-  const { token, validity, reentry = false, perDueTime = false } = givesOf(algorithm, parameters)
+  const {
+    token,
+    validity,
+    reentry = false,
+    perDueTime = false,
+    shared,
+  } = givesOf(algorithm, parameters)
   // A daemon that runs periodically removes a lease later than it is allowed to.
   const leaseMs = Math.min(leaseMsOf(algorithm, parameters), resolved.holdMaxMs)
   return {
@@ -97,7 +111,8 @@ export const setupOf = (resolved: ResolvedPlan): RunSetup => {
       kind,
       claims: claims.map(({ guarantee, from }) => ({ guarantee, from })),
       parameters,
-      gives: { token, validity, reentry },
+      gives: { token, validity, reentry, ...(shared === true && { shared }) },
+      ...(hasInvariant(algorithm) && { hasInvariant: true }),
       leaseMs: Number.isFinite(leaseMs) ? leaseMs : null,
       doorway: algorithm.doorway?.name ?? null,
       ...(semaphore && { permits: semaphore.permits }),
@@ -143,6 +158,8 @@ export const headerOf = (plan: Plan, setup: RunSetup): RunHeader => {
     offersToken: lock.gives.token,
     offersValidity: lock.gives.validity,
     offersReentry: lock.gives.reentry,
+    offersShared: lock.gives.shared,
+    hasInvariant: lock.hasInvariant,
     doorway: lock.doorway ?? undefined,
     servers: nodes.servers.flatMap((group) => group.nodes),
     fencing,

@@ -1,6 +1,7 @@
 /** Measures by trial runs what a lock does not declare: what ends the lock of a dead client, and whether a holder tries to renew. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import { SimulationError } from '#sim'
 import type { FactEvent } from '#sim'
 import { RACE_MS } from '../../engine/endings/hindrances.ts'
@@ -13,12 +14,10 @@ import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import type { LockSetup, MeasuredLock } from '../plan/lock-setup.ts'
 import type { PlanInput } from '../plan/plan.ts'
+import { measureLoss } from './measure-loss.ts'
 import { reactsToStop } from './reacts-to-stop.ts'
 import type { Runner } from './runner.ts'
-import { trialPlan, tryTrial } from './trial.ts'
-
-/** Systematic runs have no jitter, so that a fault can be aimed at a request by its time. */
-export const STEADY_NETWORK = { latencyMs: { minMs: 1, maxMs: 1 } } as const
+import { STEADY_NETWORK, trialPlan, tryTrial } from './trial.ts'
 
 /** A job of so many leases needs several renewals. */
 export const LONG_WORK_LEASES = 3.5
@@ -69,6 +68,35 @@ const triesToRenew = (runner: Runner, parameters: Plan['parameters'], leaseMs: n
   }
 }
 
+/** Whether a holder sends anything during a long job, be it only the heartbeat of a session, and keeps the lock against a rival. */
+const keepsLongWork = (
+  runner: Runner,
+  parameters: Plan['parameters'],
+  leaseMs: number,
+): boolean => {
+  const workMs = LONG_WORK_LEASES * leaseMs
+  const plan: Partial<PlanInput> = {
+    parameters,
+    network: STEADY_NETWORK,
+    workload: { scripts: [[{ workMs }], [{ atMs: leaseMs / 2 }]], retryMs: leaseMs / 2 },
+    horizonMs: workMs + leaseMs,
+    eventsMax: EVENTS_MAX,
+  }
+  let [grants, isKept, hasSent] = [0, false, false]
+  tryTrial(runner, plan, {
+    lines: 'none',
+    record({ kind, node, atMs }) {
+      hasSent ||= kind === 'request-sent' && node === 'client-1' && atMs > leaseMs && atMs < workMs
+    },
+    until({ kind, node }) {
+      isKept ||= kind === 'releasing' && node === 'client-1' && grants === 1
+      if (kind === 'granted') grants++
+      return isKept || grants > 1 || kind === 'service-revoked' || kind === 'lost'
+    },
+  })
+  return isKept && hasSent
+}
+
 /** A renewal that never works is still meant to renew. */
 const measureRenewal = (runner: Runner, setup: LockSetup, given: Plan['parameters']) => {
   const { algorithm: lock, ttlMs, renews } = setup
@@ -78,8 +106,10 @@ const measureRenewal = (runner: Runner, setup: LockSetup, given: Plan['parameter
   )
     return undefined
   if (renews) return 'renews'
-  const isSettled = ttlMs === Infinity || lock.holdMaxMs !== undefined
-  return !isSettled && triesToRenew(runner, given, ttlMs) ? 'tries' : 'none'
+  if (ttlMs === Infinity || lock.holdMaxMs !== undefined) return 'none'
+  // Real code has had this trial while it was loaded.
+  if (!isRealCode(lock) && keepsLongWork(runner, given, ttlMs)) return 'renews'
+  return triesToRenew(runner, given, ttlMs) ? 'tries' : 'none'
 }
 
 /** The second client only keeps the run going. */
@@ -108,12 +138,18 @@ export const measureLock = (runner: Runner, parameters: Plan['parameters']): Mea
   const { algorithm } = runner
   const ofLock = known.get(algorithm) ?? new Map<string, MeasuredLock>()
   const key = JSON.stringify(parameters)
-  const measure = (setup: LockSetup): MeasuredLock => ({
-    ...algorithm.realCode?.observed,
-    carrier: setup.ttlMs === Infinity ? measureCarrier(runner, parameters) : 'lease',
-    reactsToStop: reactsToStop(algorithm),
-    renewal: measureRenewal(runner, setup, parameters),
-  })
+  const measure = (setup: LockSetup): MeasuredLock => {
+    const carrier = setup.ttlMs === Infinity ? measureCarrier(runner, parameters) : 'lease'
+    const renewal = measureRenewal(runner, setup, parameters)
+    const mayBeTold = renewal === 'renews' || (renewal === 'none' && carrier === 'connection')
+    return {
+      ...algorithm.realCode?.observed,
+      carrier,
+      reactsToStop: reactsToStop(algorithm),
+      renewal,
+      ...(mayBeTold && measureLoss(runner, setup, parameters)),
+    }
+  }
   const measured = ofLock.get(key) ?? measure(lockSetupWith(algorithm, parameters))
   known.set(algorithm, ofLock.set(key, measured))
   return measured

@@ -8,6 +8,9 @@ import type { Plan, PlanInput } from '../plan/plan.ts'
 import type { DetailOptions } from './details.ts'
 import type { Runner } from './runner.ts'
 
+/** Systematic runs have no jitter, so that a fault can be aimed at a request by its time. */
+export const STEADY_NETWORK = { latencyMs: { minMs: 1, maxMs: 1 } } as const
+
 /** The plan with these fields. */
 export const trialPlan = (algorithm: AnyAlgorithm, fields: Partial<PlanInput>): Plan =>
   parsePlan({ format: PLAN_FORMAT, algorithm: referenceOf(algorithm), ...fields })

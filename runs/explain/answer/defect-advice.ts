@@ -24,6 +24,7 @@ import {
 import { evidenceOf } from '../../engine/requests/evidence-steps.ts'
 import type { Evidence } from '../../engine/requests/evidence.ts'
 import type { LoggedRequest } from '../../engine/requests/request-log.ts'
+import { logUntil } from '../../engine/requests/request-log.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
 import { trialPlan } from '../../engine/runner/trial.ts'
 import { clockWords } from '../shrink/cause.ts'
@@ -36,11 +37,12 @@ import { isTestable } from './limit-repairs.ts'
 import { hintIn, ruleHint } from './run-hints.ts'
 import { findServerHint } from './server-hints.ts'
 
-const declarationText = (lock: AnyAlgorithm, { declaration }: Breach) =>
-  declaration &&
-  (isRealCode(lock)
-    ? `If ${declaration.intent}, say so in the module:\nexport const locksim = { ${declaration.inModule} }`
-    : `If ${declaration.intent}, say so in the lock:\n${declaration.inModel}`)
+const declarationText = (lock: AnyAlgorithm, { declaration }: Breach): string | undefined => {
+  if (declaration === undefined) return undefined
+  const { intent, inModel, inModule } = declaration
+  if (!isRealCode(lock)) return `If ${intent}, say so in the lock:\n${inModel}`
+  return inModule && `If ${intent}, say so in the module:\nexport const locksim = { ${inModule} }`
+}
 
 /** What holds for the whole run, as its first steps. */
 const settingOf = (lock: AnyAlgorithm, plan: Plan): Evidence =>
@@ -71,13 +73,18 @@ const linesOfStage = (
   return [...own, requests.findLast((one) => one.stage === stage)].map((one) => one?.line)
 }
 
+/** The general causes explain why a lock had two holders or none, so they do not fit these rules. */
+const WITHOUT_CAUSE: readonly unknown[] = ['server-clock', 'serves-all', 'keeps-invariant']
+
 export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, breach: Breach) => {
   const { runner, guarantee } = target
   const { algorithm } = runner
   const checkers = checkersFor(algorithm, explainedBy(guarantee))
-  const log = runner.run(plan, 'log', { checkers })
-  const { result, facts, requests } = log
-  const { events = [] } = result.verdicts[0]?.witness ?? {}
+  const whole = runner.run(plan, 'log', { checkers })
+  const { events = [] } = whole.result.verdicts[0]?.witness ?? {}
+  const failed = events.find(({ kind }) => kind === 'invariant-failed')
+  const log = failed === undefined ? whole : logUntil(whole, failed)
+  const { facts, requests } = log
   const isWait = isLiveness(guarantee)
   const asking =
     events.find(({ kind }) => kind === 'acquiring') ??
@@ -90,7 +97,7 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
   // A pooler explains any reply. Otherwise the deciding requests say more than the server.
   const isPooled = ofServer === HINTS.avoidPooler
   const suspect = suspectIn(log, ending, breach, isWait)
-  const cause = isPooled || ending.rule === 'server-clock' ? undefined : firstCause(suspect)
+  const cause = isPooled || WITHOUT_CAUSE.includes(ending.rule) ? undefined : firstCause(suspect)
   const hint = isPooled
     ? ofServer
     : cause?.excludesHints
@@ -152,6 +159,7 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
         events,
         isWait,
         waiter,
+        alsoShown: failed !== undefined || guarantee === 'starvation' ? events : [],
         showsHolder: algorithm.realCode?.observed.holderBy !== 'told',
       }),
     ],

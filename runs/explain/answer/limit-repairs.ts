@@ -113,6 +113,7 @@ const CHOICES: Readonly<Record<WayName, Choice | Repair>> = {
   aborted: againstOldHolder,
   'cut-off': againstOldHolder,
   forgets: againstLoss,
+  'own-server-forgets': UNTESTED.waitAfterRestart,
   'member-forgets': UNTESTED.newMember,
   'unsafe-commit': REPAIRS.waitForCommit,
   unlogged: REPAIRS.logTables,
@@ -137,6 +138,7 @@ const CHOICES: Readonly<Record<WayName, Choice | Repair>> = {
     }
   },
   setting: UNTESTED.defaults,
+  unfair: UNTESTED.queue,
 }
 
 /** Whether real code runs on such servers, so that advice for them can be tested. */

@@ -179,6 +179,7 @@ const CANDIDATES: { readonly [Name in EndingName]?: readonly Candidates[] } = {
   clock: [tokens, otherSettings],
   stuck: [keepalive],
   setting: [],
+  unfair: [],
   'not-renewed': [longerLease],
   'lasts-too-long': [],
   repeated: [],

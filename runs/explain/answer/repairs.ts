@@ -184,6 +184,14 @@ export const UNTESTED = {
     text: 'keep the lock on servers that replicate it before they answer, such as etcd or ZooKeeper',
     brief: 'etcd or ZooKeeper',
   },
+  waitAfterRestart: {
+    text: 'let the server write each grant to its disk before it answers, or grant nothing for one lease after a restart',
+    brief: 'a delayed restart',
+  },
+  queue: {
+    text: 'let the server queue the clients, as ZooKeeper does with sequential nodes',
+    brief: 'a queue',
+  },
   threeServers: {
     text: 'run three servers, so that two still have the data if one loses its disk',
     brief: 'three servers',

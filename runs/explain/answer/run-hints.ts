@@ -74,6 +74,14 @@ const poolHint = ({ log, factOf }: SuspectHold, { rule, breach }: Ending) => {
     : undefined
 }
 
+/** A release that writes only to other keys than the one that has the lock. */
+const otherKeyHint = ({ own, takeOf }: SuspectHold, { rule }: Ending) => {
+  const take = takeOf()
+  const releases = own.filter((one) => one.stage === 'release' && one.isWrite)
+  if (rule !== 'release-frees' || take?.store !== 'redis' || releases.length === 0) return undefined
+  return releases.some((one) => haveSameTarget(one, take)) ? undefined : HINTS.sameKey
+}
+
 /** What was noticed in a run of one client, unless the requests show that the lock does that already. */
 const flawHint = (
   { own, takeOf }: SuspectHold,
@@ -82,8 +90,6 @@ const flawHint = (
   const take = takeOf()
   const releases = own.filter((one) => one.stage === 'release' && one.isWrite)
   if (rule === 'release-frees' && take !== undefined && releases.length > 0) {
-    if (take.store === 'redis' && !releases.some((one) => haveSameTarget(one, take)))
-      return HINTS.sameKey
     const values = storedBy(take)
     return values.length > 0 && releases.some((one) => values.every((value) => carries(one, value)))
       ? undefined
@@ -133,6 +139,13 @@ export const ruleHint = ({ own, past, takeOf }: SuspectHold, { hint }: Breach) =
   return Number.isFinite(take.after?.untilMs) ? undefined : hint
 }
 
+/** The repair if a deciding request gets this reply. */
+const REPLY_HINTS = [
+  [/25P02/, HINTS.rollBackFirst],
+  [/NOSCRIPT/, HINTS.reloadScript],
+  [/Function not found/, HINTS.reloadLibrary],
+] as const
+
 /** A more specific repair than the rule, if the run shows its condition. */
 export const hintIn = (
   { realCode }: AnyAlgorithm,
@@ -140,13 +153,14 @@ export const hintIn = (
   requests: readonly TracedRequest[],
   suspect: SuspectHold,
 ) => {
-  const { replyHints = [], flaw } = realCode?.notes ?? {}
+  const flaw = realCode?.notes.flaw
   const last = requests.findLast(({ reply }) => reply !== 'ROLLBACK')
-  const [, ofReply] = replyHints.find(([error]) => error.test(last?.reply ?? '')) ?? []
+  const [, ofReply] = REPLY_HINTS.find(([error]) => error.test(last?.reply ?? '')) ?? []
   return (
     ofReply ??
     unlockHint(requests, ending) ??
     finallyHint(requests, ending) ??
+    otherKeyHint(suspect, ending) ??
     (flaw !== undefined && flaw.rule === ending.rule ? flawHint(suspect, flaw) : undefined) ??
     renewalHint(requests, ending) ??
     expiryHint(requests, ending, suspect) ??

@@ -12,6 +12,7 @@ import { isUnrecoverable } from '../shrink/unrecoverable.ts'
 import { checkersFor, workloadOf } from '../../engine/workloads/index.ts'
 import { diagnose, explainerOf } from './diagnose.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
+import { isClaimed } from '../../engine/run/outcome.ts'
 import { measureLock } from '../../engine/runner/measure-lock.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
 import { endingOf } from './how-it-ended.ts'
@@ -21,6 +22,10 @@ import type { FailingRun } from './failing-run.ts'
 /** Guarantees whose violation does no harm by itself. In a systematic run they show a broken rule. */
 const TELLING: readonly GuaranteeName[] = ['exclusion/belief', 'fencing', 'exclusion/validity']
 
+/** The guarantees whose violation harms the users of this lock. Starvation counts only if the lock claims to prevent it. */
+const harmfulTo = (algorithm: AnyAlgorithm): readonly GuaranteeName[] =>
+  isClaimed(algorithm, 'starvation') ? [...HARMFUL, 'starvation'] : HARMFUL
+
 /** The guarantees to read endings from: the one that was asked for, or else those that can show harm or a defect. */
 export const answeringGuarantees = (
   algorithm: AnyAlgorithm,
@@ -29,7 +34,10 @@ export const answeringGuarantees = (
 ): readonly GuaranteeName[] => {
   if (workloadOf(algorithm).failures === undefined) return []
   if (asked !== undefined) return membersOf(asked)
-  return [...HARMFUL, ...(plan !== undefined && isScripted(plan) ? TELLING : TELLING.slice(0, 1))]
+  return [
+    ...harmfulTo(algorithm),
+    ...(plan !== undefined && isScripted(plan) ? TELLING : TELLING.slice(0, 1)),
+  ]
 }
 
 /** The checkers for those guarantees. */
@@ -61,7 +69,7 @@ export const failuresIn = (
   const { algorithm, plan, landed } = result
   if (isUnrecoverable(plan, landed)) return []
   return answeringGuarantees(algorithm, asked, plan).flatMap((guarantee) => {
-    const isHarmful = isAsked(guarantee, asked) || HARMFUL.includes(guarantee)
+    const isHarmful = isAsked(guarantee, asked) || harmfulTo(algorithm).includes(guarantee)
     if (!isHarmful && !countsHarmless(runner, result)) return []
     const ending = endingOf(runner, result, facts, guarantee)?.name
     if (ending === undefined || !(isHarmful || isDefect(ending))) return []

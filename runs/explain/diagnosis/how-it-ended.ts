@@ -12,6 +12,7 @@ import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
 import { faultSpansOf } from '../../engine/endings/hindrances.ts'
 import { hasOwnReplicas } from '../../engine/plan/awaited-replicas.ts'
+import { asMeasured } from '../../engine/plan/lock-setup.ts'
 import { measureLock } from '../../engine/runner/measure-lock.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
@@ -51,10 +52,11 @@ export const endingOf = (
   const witness = verdicts.find((one) => one.guarantee === guarantee)?.witness
   const { failures, search } = workloadOf(algorithm, plan.workload)
   if (witness === undefined || failures === undefined) return undefined
-  const measured = measureLock(runner, plan.parameters)
+  const ofLock = measureLock(runner, plan.parameters)
+  const measured = search.systematic === 'lock' ? ofLock : { ...ofLock, renewal: undefined }
   const run = {
-    setup: lockSetupWith(algorithm, plan.parameters),
-    measured: search.systematic === 'lock' ? measured : { ...measured, renewal: undefined },
+    setup: asMeasured(lockSetupWith(algorithm, plan.parameters), measured),
+    measured,
     plan,
     facts,
     spans: faultSpansOf(plan, facts),

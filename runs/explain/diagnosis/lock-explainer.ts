@@ -231,14 +231,13 @@ const diagnose = (target: CheckTarget, plan: Plan): Diagnosis | undefined => {
     const anyway = diagnose(target, { ...plan, faults })
     if (anyway !== undefined) return anyway
   }
-  if (ending.rule === 'server-clock') {
-    const exact = {
-      ...plan,
-      clocks: {},
-      faults: plan.faults.filter(({ kind }) => kind !== 'clock'),
-    }
-    if (observe(target, exact).ending !== undefined) return diagnose(target, exact)
-  }
+  const exact = { ...plan, clocks: {}, faults: plan.faults.filter(({ kind }) => kind !== 'clock') }
+  if (ending.rule === 'server-clock' && observe(target, exact).ending !== undefined)
+    return diagnose(target, exact)
+  // A lease that is gone after a restart may have expired by a wrong clock, or have been forgotten.
+  const mayBeForgotten = ending.name === 'clock' && plan.faults.some(isServerCrash)
+  if (mayBeForgotten && observe(target, exact).ending?.way === 'own-server-forgets')
+    return diagnose(target, exact)
   if (isDefect(ending.name)) return confirmed(target, plan, landed, ending)
   // The holder crashed before it could release anything.
   if (ending.way === 'dead-connection') return { ending, plan, looksLike: ending }

@@ -2,6 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { isRealCode } from '#algorithms'
+import { scaledServiceOf } from '../../engine/plan/lock-setup.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { optionsInRun } from '../../engine/plan/service-options.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
@@ -35,7 +36,8 @@ export const findBackend = (runner: Runner, plan: Plan): PlannedBackend => {
   const { algorithm: lock } = runner
   // Not the servers of the plan: after shrinking, a replica may be a server that never gets any data.
   const setup = lockSetupWith(lock, plan.parameters)
-  const group = setup.groups.find(({ service }) => service === lock.scales) ?? setup.groups[0]
+  const group =
+    setup.groups.find(({ service }) => service === scaledServiceOf(lock)) ?? setup.groups[0]
   const {
     flavour,
     replication = 'none',

@@ -3,7 +3,9 @@
 import { isRealCode } from '#algorithms'
 import { given } from '../../engine/plan/defaults.ts'
 import { currentHost } from '../../engine/plan/host.ts'
+import { asMeasured } from '../../engine/plan/lock-setup.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
+import { statedFor } from '../../engine/plan/service-options.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
 import { measureLock } from '../../engine/runner/measure-lock.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
@@ -11,6 +13,7 @@ import { remembered } from '../../engine/runner/shortcuts.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import { findPlace } from './lock-place.ts'
 import { measureProfile } from '../../plans/systematic/measure-profile.ts'
+import { busyRuns } from '../../plans/systematic/roots/busy-runs.ts'
 import { lockRoots } from '../../plans/systematic/roots/lock-roots.ts'
 import { queueSearch } from '../../plans/systematic/roots/queue-search.ts'
 import type { WorkloadSearch } from '../../plans/systematic/roots/root.ts'
@@ -22,13 +25,15 @@ import { SearchTree } from '../../plans/systematic/search/tree.ts'
 import { NOT_EXAMINED } from './examined.ts'
 import type { Examined, ExamineOptions } from './examined.ts'
 import { DEEPER_RUNS, Examiner } from './examiner.ts'
+import { findUntested } from './untested-rules.ts'
 
 const searchLock = (runner: Runner, options: ExamineOptions): Examined => {
   const { algorithm: lock } = runner
   const { parameters = {}, due = lock.due } = options
   const examiner = new Examiner(runner, options)
-  const [setup, measured] = [lockSetupWith(lock, parameters), measureLock(runner, parameters)]
   const kind = workloadOf(lock, options).search.systematic
+  const [declared, measured] = [lockSetupWith(lock, parameters), measureLock(runner, parameters)]
+  const setup = kind === 'lock' ? asMeasured(declared, measured) : declared
   const planOf = (scene: Scene): Plan => planScene(lock, scene, options)
   const profiled =
     kind === 'lock'
@@ -45,13 +50,16 @@ const searchLock = (runner: Runner, options: ExamineOptions): Examined => {
       times: profiled?.times ?? declaredTimes(setup, measured, 0, 0),
     }
     // A lock that no client gets, or whose work never ends, has no sites.
-    return { ...searched, planOf, roots: profiled ? [...lockRoots(searched, profiled.voters)] : [] }
+    return { ...searched, planOf, roots: profiled ? [...lockRoots(searched, profiled)] : [] }
   }
-  new SearchTree(chooseSearch(), examiner).plant(timelineRuns(lock, options))
+  const search = { ...chooseSearch(), stated: statedFor(lock, options.service) }
+  const busy = profiled ? busyRuns(search, planOf, options.guarantee) : []
+  new SearchTree(search, examiner).plant([...busy, ...timelineRuns(lock, options)])
   const examined = examiner.search(DEEPER_RUNS[isRealCode(lock) ? 'realCode' : 'model'])
   const profile = profiled && { ...profiled.profile, endsProcess: examiner.endsProcess }
   return {
     ...examined,
+    untestedRules: findUntested({ setup, measured, profile, sharing: profiled?.sharing }, options),
     ...given({ profile, place: examiner.attempt(() => findPlace(runner, parameters)) }),
   }
 }

@@ -66,6 +66,20 @@ export interface SweepSummary {
   readonly weakness?: string
 }
 
+export const untestedRuleSchema = v.object({
+  /** The rule, the fault or the guarantee, such as `is-told` or `failover`. */
+  name: v.string(),
+  /** The same in a few words. */
+  title: v.string(),
+  /** `not offered` if the lock is known not to have it, so that there is nothing to add. */
+  verdict: v.picklist(['untested', 'not offered']),
+  /** The reason, and what to add to the lock. */
+  why: v.string(),
+})
+
+/** A rule, a fault or a claim that the runs of a lock could not test. */
+export type UntestedRule = Readonly<v.InferOutput<typeof untestedRuleSchema>>
+
 /** How far an examination got, and what it has measured. */
 export interface ExaminationSummary {
   /** The number of systematic runs; 0 for a commit protocol. */
@@ -84,6 +98,8 @@ export interface ExaminationSummary {
   readonly sweep?: SweepSummary
   /** Where real code has met an intended difference from real servers, a sentence each. */
   readonly caveats?: readonly string[]
+  /** What the runs could not test, because the lock lacks something. */
+  readonly untestedRules?: readonly UntestedRule[]
   /** Why runs are missing: the time was up, or the lock's own code failed. */
   readonly whyIncomplete?: string | undefined
 }
@@ -99,7 +115,7 @@ export interface Examined extends ExaminationSummary {
 }
 
 /** Raised when the systematic runs or the rules can find more, so that an older record stays valid. */
-export const EXAMINATION_EDITION = 5
+export const EXAMINATION_EDITION = 6
 
 export const NOT_EXAMINED: Examined = { runs: 0, cutOff: 0, defects: [], limits: [] }
 

@@ -210,7 +210,7 @@ describe('the faults of a counterexample', () => {
       },
     ],
     [
-      '3 messages from redis to client-1, starting with the first, were delivered twice',
+      '3 messages from redis to client-1, starting with the first, were sent twice, and the client drops the copy',
       { kind: 'message', from: 'redis', to: 'client-1', at: 0, count: 3, action: 'duplicate' },
     ],
     [

@@ -2,7 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { hasOwnReplicas } from '../../engine/plan/awaited-replicas.ts'
-import { groupsOf } from '../../engine/plan/lock-setup.ts'
+import { groupsOf, scaledServiceOf } from '../../engine/plan/lock-setup.ts'
 import type { ServerGroup } from '../../engine/plan/lock-setup.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
@@ -68,7 +68,7 @@ export const fewerRounds: Reduction = function* (plan) {
 
 /** The servers whose number can be chosen. */
 const scaledGroup = (plan: Plan, algorithm: AnyAlgorithm): ServerGroup | undefined =>
-  groupsOf(algorithm, plan.servers).find(({ service }) => service === algorithm.scales)
+  groupsOf(algorithm, plan.servers).find(({ service }) => service === scaledServiceOf(algorithm))
 
 /** Useful numbers of servers: a majority needs at least three, and an even number is no better than one less. */
 const serverCounts = (plan: Plan, algorithm: AnyAlgorithm): readonly (number | undefined)[] => {

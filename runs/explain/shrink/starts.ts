@@ -2,6 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { isOperation } from '#algorithms'
+import { withReaders } from '../../engine/plan/defaults.ts'
 import { isClient, numberOfNode } from '../../engine/plan/lock-setup.ts'
 import type { Plan, ScriptTurn } from '../../engine/plan/plan.ts'
 import { startOf } from '../../engine/plan/work.ts'
@@ -34,12 +35,16 @@ export const withScripts = (plan: Plan, scripts: ScriptTurn[][] | undefined): Pl
 
 /** The plan with only the clients at these indexes, which are numbered in this order. Faults of the others are left out. */
 export const withClientsAt = (plan: Plan, indexes: readonly number[]): Plan => {
-  const { scripts } = plan.workload
+  const { scripts, readers = [] } = plan.workload
   const scriptOf = (index: number) =>
     scripts?.[index] ?? Array.from({ length: plan.rounds }, () => ({}))
   const starts = indexes.map((index) => startOf(plan.workload.startMs, index))
+  const reading = indexes.flatMap((index, place) => (readers.includes(index + 1) ? place + 1 : []))
   return {
-    ...withScripts(withStarts(plan, starts), scripts && indexes.map(scriptOf)),
+    ...withScripts(
+      withStarts(withReaders(plan, reading), starts),
+      scripts && indexes.map(scriptOf),
+    ),
     ...renamed(plan, (name) => {
       if (!isClient(name)) return name
       const place = indexes.indexOf(numberOfNode(name) - 1)

@@ -2,7 +2,7 @@
 
 import type { AnyFaultPlan } from '#sim'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { DEFAULTS, omitted } from '../../engine/plan/defaults.ts'
+import { DEFAULTS, omitted, withReaders } from '../../engine/plan/defaults.ts'
 import { whyNoFencing } from '../../engine/plan/fencing.ts'
 import { parametersOf } from '../../engine/plan/resolve.ts'
 import { settingsIn, withoutSettings } from '../../engine/plan/workload-settings.ts'
@@ -113,6 +113,7 @@ export const plainerWork: Reduction = function* (plan) {
     yield withoutSettings(plan)
   }
   if (careful) yield withWork(plan, { careful: false })
+  if (workload.readers !== undefined) yield withReaders(plan, [])
   if (nested) yield withWork(plan, { nested: false })
   if (clientsPerProcess > 1) yield withWork(plan, { clientsPerProcess: 1 })
   for (const name of ['workMs', 'thinkMs', 'retryMs', 'storeTimeoutMs'] as const) {

@@ -39,6 +39,7 @@ interface Place {
   cuts: number
   down: boolean
   finished: boolean
+  isReader?: boolean
   /** Transactions on which it has voted yes and whose decision it does not know. */
   readonly doubts: Set<string>
 }
@@ -50,6 +51,8 @@ export interface Board {
   healthOf(node: string): Health
   /** Clients that believe that they hold the lock at the moment. */
   believers(): readonly string[]
+  /** Whether the last grant of this client was shared. */
+  isReader(node: string): boolean
 }
 
 /** Creates a board. */
@@ -81,6 +84,7 @@ export const startBoard = (plan: Plan): Board => {
       switch (event.kind) {
         case 'granted':
           place(event.node).belief = 'holds'
+          place(event.node).isReader = event.shared === true
           break
         case 'validity-ended':
           if (place(event.node).belief === 'holds') place(event.node).belief = 'expired'
@@ -148,6 +152,7 @@ export const startBoard = (plan: Plan): Board => {
       return current
     },
     healthOf: (node) => healthAt(place(node)),
+    isReader: (node) => place(node).isReader === true,
     believers: () =>
       [...places].filter(([, { belief }]) => belief !== 'none').map(([node]) => node),
   }

@@ -108,7 +108,7 @@ export const explainingRequestsOf = (
       const failed = failedScriptBefore(events, index, event)
       if (failed.length > 0) explaining.set(index, failed)
     }
-    if (!('by' in event) || event.by === undefined) continue
+    if (!('by' in event && 'hold' in event) || event.by === undefined) continue
     const { client, hold } = event.by
     // A client may end an earlier hold of its own.
     if (client === event.client && !harmful.includes(index)) continue

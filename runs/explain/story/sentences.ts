@@ -47,7 +47,7 @@ type Revoked = Extract<TraceEvent, { kind: 'service-revoked' }>
 const isOwnRelease = ({ client, cause, by }: Revoked): boolean =>
   cause === 'request' && (by === undefined || by.client === client)
 
-const revokedText = (event: Revoked): string => {
+const revokedText = (event: Revoked, board: Board): string => {
   const { client, cause, by } = event
   switch (cause) {
     case 'expired':
@@ -59,9 +59,10 @@ const revokedText = (event: Revoked): string => {
     case 'reassigned':
       return `the grant was for another job in the process of ${client}`
     case 'request':
-      return isOwnRelease(event)
-        ? 'the lock is free'
-        : `${by?.client} removes the lock of ${client}`
+      if (!isOwnRelease(event)) return `${by?.client} removes the lock of ${client}`
+      return board.snapshot().granted.some((other) => other !== client)
+        ? `the grant to ${client} ends`
+        : 'the lock is free'
   }
 }
 
@@ -75,9 +76,11 @@ const grantedSentence = (
   event: Extract<TraceEvent, { kind: 'granted' }>,
   board: Board,
 ): Sentence => {
-  const { node, token, validUntilMs, wallMs } = event
-  const isAlone = board.believers().every((name) => name === node)
-  const gets = `gets the lock${isAlone ? '' : ' too'}${token === undefined ? '' : `, token ${token}`}`
+  const { node, token, validUntilMs, wallMs, shared } = event
+  const isAlone = board
+    .believers()
+    .every((name) => name === node || (shared === true && board.isReader(name)))
+  const gets = `gets the lock${shared === true ? ' as a reader' : ''}${isAlone ? '' : ' too'}${token === undefined ? '' : `, token ${token}`}`
   if (validUntilMs === undefined) return does(node, gets)
   const until = `${gets}, valid until ${numeral(validUntilMs)}`
   const unit = Number.isFinite(validUntilMs) ? ' ms' : ''
@@ -196,7 +199,7 @@ export const sentenceOf = (event: TraceEvent, context: SentenceContext): Sentenc
       if (context.keptGrants.has(event))
         return states(node, `the lock of ${event.client} is kept, but out of reach`)
       return {
-        ...states(node, revokedText(event)),
+        ...states(node, revokedText(event, context.board)),
         ...(isOwnRelease(event) || event.cause === 'reassigned' ? { tone: 'quiet' } : {}),
       }
     case 'store-read':
@@ -257,6 +260,11 @@ export const sentenceOf = (event: TraceEvent, context: SentenceContext): Sentenc
         node,
         `work ${event.timedOut ? 'times out while it waits' : 'is still waiting'} for ${event.on}`,
       )
+    case 'invariant-failed':
+      return {
+        ...states(node, `the invariant fails${event.why ? `: ${event.why}` : ''}`),
+        sentence: `the invariant fails on ${node}${event.why ? `: ${event.why}` : ''}`,
+      }
     case 'stale-read':
       return its(node, 'job has failed, because it has read an old value')
     case 'withdrew':

@@ -10,7 +10,7 @@ import type { ReadonlyDeep } from '../../engine/plan/issues.ts'
 import { planSchema, statedSchema } from '../../engine/plan/plan.ts'
 import type { ExitCode } from '../../engine/run/outcome.ts'
 import { dataServersOf } from '../../engine/workloads/operation/operation-workload.ts'
-import { searchSchema } from '../../explain/examine/examined.ts'
+import { searchSchema, untestedRuleSchema } from '../../explain/examine/examined.ts'
 import {
   ANSWER_FIELDS,
   answerJson,
@@ -53,6 +53,8 @@ const coverage = v.object({
   fixedRuns: v.exactOptional(count),
   /** What the systematic runs measured. */
   profile: v.exactOptional(profileSchema),
+  /** The rules, faults and claims that could not be tested, each with what to add to the lock. */
+  untestedRules: v.exactOptional(v.array(untestedRuleSchema)),
   /** For an operation: what the systematic runs covered. */
   sweep: v.exactOptional(sweepSchema),
   /** For an operation: its jobs. Those of the systematic runs are counted in `sweep` only. */
@@ -141,6 +143,7 @@ const coverageJson = (result: AnsweredCampaign): FuzzJson['coverage'][number] =>
     ...given({
       search: examination.search,
       profile: examination.profile,
+      untestedRules: examination.untestedRules,
       sweep: examination.sweep,
       jobs: seen.jobs,
     }),

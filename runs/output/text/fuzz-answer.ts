@@ -11,6 +11,7 @@ import type { ViolatedGuarantee } from '../../commands/fuzz/fuzz-request.ts'
 import { faultsWithoutEffect } from '../../commands/fuzz/whole-coverage.ts'
 import { isDefect, LIMITS } from '../../engine/endings/endings.ts'
 import { roundedDuration } from '../../engine/plan/fault-words.ts'
+import { isTrusted } from '../../engine/plan/loaded.ts'
 import { listed } from '../../engine/plan/wrap.ts'
 import { EXIT } from '../../engine/run/outcome.ts'
 import type { Sign } from '../verdict-signs.ts'
@@ -54,12 +55,12 @@ export const acceptingTexts = (result: AnsweredCampaign): readonly string[] => {
   const missing = LIMITS.filter((name) => open.some(({ ending }) => ending?.name === name))
   const names = LIMITS.filter((name) => missing.includes(name) || accepts.includes(name))
   const why = `Exit code 1, because of ${accepts.length === 0 ? 'these limitations' : listOf(missing)}. To accept them, add`
-  return isRealCode(algorithm)
-    ? [
-        `${why} this to the export \`locksim\` of the module, or use --accept:`,
-        `accepts: [${names.map((name) => `'${name}'`).join(', ')}]`,
-      ]
-    : [`${why}:`, `--accept ${names.join(',')}`]
+  if (isTrusted(algorithm)) return [`${why}:`, `--accept ${names.join(',')}`]
+  const place = isRealCode(algorithm) ? 'the export `locksim` of the module' : 'the model'
+  return [
+    `${why} this to ${place}, or use --accept:`,
+    `accepts: [${names.map((name) => `'${name}'`).join(', ')}]`,
+  ]
 }
 
 /** The note on long work, if it is not among the findings. */

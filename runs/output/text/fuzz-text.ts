@@ -47,7 +47,7 @@ import {
   signOfFailure,
 } from './counterexample-text.ts'
 import type { VerdictRow } from './main-verdicts.ts'
-import { isMain, verdictRowLines, verdictRows } from './main-verdicts.ts'
+import { isMain, untestedRows, verdictRowLines, verdictRows } from './main-verdicts.ts'
 import { searchTexts } from './search-text.ts'
 
 export interface FuzzReportInput {
@@ -168,7 +168,7 @@ export const verdictRowsOfCampaign = ({
     !answer.findings.some(isDefectFound) &&
     answer.findings.some(isAnswered) &&
     stopped !== 'found'
-  return verdictRows({
+  const rows = verdictRows({
     lock: lockFactsOf(algorithm),
     verdicts: wholeVerdicts(result)
       // A search that ends at its first find has not come to the finer guarantees.
@@ -184,6 +184,7 @@ export const verdictRowsOfCampaign = ({
     asked,
     fencing,
   })
+  return [...rows, ...untestedRows(result.examination.untestedRules ?? [])]
 }
 
 const STOPPED = {

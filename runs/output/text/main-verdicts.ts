@@ -9,6 +9,7 @@ import { signed, signOf, VERDICT_WORDS } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
 import { listed } from '../../engine/plan/wrap.ts'
 import type { LockFacts } from '../../explain/answer/lock-facts.ts'
+import type { UntestedRule } from '../../explain/examine/examined.ts'
 import { hanging, indented, pageOf, scrolls } from './style.ts'
 import type { Style } from './style.ts'
 
@@ -43,13 +44,14 @@ export interface VerdictRow {
   readonly text: string
 }
 
-/** The main guarantees of each kind, with what it means that they held. Only schedulers offer `once`. */
+/** The main guarantees of each kind, with what it means that they held. Only schedulers offer `once`, and only some models have an `invariant`. */
 const MAIN: Readonly<Record<RunKind, Readonly<Record<string, string>>>> = {
   lock: {
     once: 'due work was done exactly once',
     'mutual-exclusion': 'one holder at a time',
     fencing: 'its tokens increased',
     liveness: 'a free lock was granted in time',
+    invariant: 'it was true after each step of a server',
   },
   operation: { invariant: 'the data were right after the jobs', progress: 'no job got stuck' },
   protocol: {
@@ -127,6 +129,15 @@ const partlyClaimed = (
   return `the lock only claims that ${WEAKER[weaker]}${isKept ? ', which held' : ''}`
 }
 
+/** What a claimed guarantee lacks, if it was not tested. */
+const howToTest = ({ guarantee, verdict, why }: JudgedGuarantee): string => {
+  const { offeredBy, testedBy } = checkers.find((one) => one.guarantee === guarantee) ?? {}
+  if (verdict === 'not offered' && offeredBy !== undefined) return `; ${offeredBy}`
+  return verdict === 'untested' && why === undefined && testedBy !== undefined
+    ? `: no run had ${testedBy}`
+    : ''
+}
+
 const sentenceOn = (
   input: MainVerdictsInput,
   name: string,
@@ -140,10 +151,10 @@ const sentenceOn = (
   const subject = lock.kind === 'protocol' ? 'the protocol' : 'the lock'
   const claims = membersOf(name).some((one) => isClaimed(lock, one))
   const after = excuse === undefined ? '' : `; ${excuse}`
-  if (lock.kind === 'operation' || (verdict === 'not offered' && !claims))
+  if (lock.kind === 'operation' || name === 'invariant' || (verdict === 'not offered' && !claims))
     return `${word}${what}${after}`
   if (claims)
-    return `${word}, ${verdict === 'held' ? `as ${subject} claims` : 'although claimed'}${what}${after}`
+    return `${word}, ${verdict === 'held' ? `as ${subject} claims` : 'although claimed'}${what}${after}${howToTest(worst)}`
   const partly = partlyClaimed(input, name, worst)
   if (partly !== undefined) return `${word}${what}; ${partly}${after}`
   if (decides)
@@ -155,7 +166,11 @@ const rowOf = (input: MainVerdictsInput, name: string, title: string): readonly 
   const own = membersOf(name).flatMap((member) =>
     input.verdicts.filter((one) => one.guarantee === member),
   )
-  const [worst] = WORST_FIRST.flatMap((verdict) => own.filter((one) => one.verdict === verdict))
+  const byVerdict = WORST_FIRST.flatMap((verdict) => own.filter((one) => one.verdict === verdict))
+  // A violation without an excuse may be that of a defect.
+  const worst =
+    byVerdict.find(({ verdict, isLimited }) => verdict === 'violated' && isLimited !== true) ??
+    byVerdict[0]
   if (worst === undefined) return []
   const decides = input.broken.some(({ guarantee }) => isAsked(guarantee, name))
   const isViolated = worst.verdict === 'violated'
@@ -213,6 +228,15 @@ export const verdictRows = (input: MainVerdictsInput): readonly VerdictRow[] => 
     ...(asides.length > ASIDES_MAX ? sharedRow(rowsOf(asides), asides[0]?.excuse) : rowsOf(asides)),
   ]
 }
+
+/** The rows for what could not be tested, which stand below the verdicts. */
+export const untestedRows = (rules: readonly UntestedRule[]): readonly VerdictRow[] =>
+  rules.map(({ name, title, verdict, why }) => ({
+    sign: signOf({ guarantee: name, verdict }, verdict === 'untested'),
+    title,
+    verdict,
+    text: `${VERDICT_WORDS[verdict]}: ${why}`,
+  }))
 
 const TITLE_COLUMNS = 18
 

@@ -45,21 +45,23 @@ export const profileRows = (
   profile: LockProfile,
   lock?: AnyAlgorithm,
 ): readonly (readonly [string, string])[] => {
-  const { afterReleaseMs, afterCrashMs, lostAfterMs, takesLost } = profile
+  const { afterReleaseMs, afterCrashMs, survivesRestart } = profile
   const entries = [
     ...entryTexts(afterReleaseMs, 'a release'),
     ...entryTexts(afterCrashMs, 'a crash'),
   ]
-  const isSafeUntold = lock?.realCode?.hooks.transaction !== undefined && profile.firstLeaseMs === 0
-  const untested = [
-    'lost lock reported',
-    `not tested: ${lock?.realCode?.notes.lossReport?.missing ?? 'acquire(name, lost) takes no `lost`'}`,
-  ] as const
   return [
     ['lease', [leaseText(profile), ...longWorkTexts(profile)].join('; ')],
     ['next client gets in', entries.join(', ') || 'not measured'],
     ...longLeaseRows(lock),
-    ...(takesLost === false && lostAfterMs === null && !isSafeUntold ? [untested] : []),
+    ...(survivesRestart === undefined
+      ? []
+      : [
+          [
+            'after a restart',
+            survivesRestart ? 'other clients stay out' : 'a second client gets the lock',
+          ] as const,
+        ]),
     ...(profile.survivesMinority === false
       ? [['a minority is down', 'nobody gets the lock'] as const]
       : []),

@@ -6,6 +6,7 @@ import { troubledJobs } from './job-scenarios.ts'
 import { withSlowWork } from './own-work.ts'
 import { defineScenario, ensembleOf, isQuorum, nodesOf } from './scenario.ts'
 import type { LockSetup } from '../../engine/plan/lock-setup.ts'
+import { scaledServiceOf } from '../../engine/plan/lock-setup.ts'
 import { whyNoFailover } from './stated-servers.ts'
 
 const replicated = (setup: LockSetup, service: string, nodeName: string): ScenarioPlan | Skip => {
@@ -64,11 +65,12 @@ export const failover = defineScenario({
       }
     }
     if (isQuorum(setup)) return { skip: 'its servers are independent masters without replicas' }
-    if (setup.servers.length > 0 && setup.algorithm.scales === undefined) {
+    const scaled = scaledServiceOf(setup.algorithm)
+    if (setup.servers.length > 0 && scaled === undefined) {
       return { skip: 'it runs on a fixed number of servers, none of them a replica' }
     }
     // A lock in the database may use Redis as a cache.
-    if (setup.algorithm.scales === 'sql') return replicated(setup, 'sql', 'database')
+    if (scaled === 'sql') return replicated(setup, 'sql', 'database')
     if (nodesOf(setup, 'redis').length > 0) return replicated(setup, 'redis', 'redis')
     if (nodesOf(setup, 'sql').length > 0) return replicated(setup, 'sql', 'database')
     return {

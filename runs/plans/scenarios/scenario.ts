@@ -2,8 +2,8 @@
 
 import { isRealCode } from '#algorithms'
 import { majorityOf } from '#sim'
-import { hasOwnReplicas } from '../../engine/plan/awaited-replicas.ts'
 import type { LockSetup } from '../../engine/plan/lock-setup.ts'
+import { isReplicated, scaledServiceOf } from '../../engine/plan/lock-setup.ts'
 import type { PlanInput, ScenarioPlan, Skip } from '../../engine/plan/plan.ts'
 import type { StatedOptions } from '../../engine/plan/service-options.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
@@ -77,8 +77,25 @@ export const acquisitionOf = ({ algorithm, servers }: LockSetup) =>
  */
 export const isQuorum = (setup: LockSetup): boolean =>
   setup.algorithm.scales !== 'sql' &&
-  nodesOf(setup, 'redis').length >= 3 &&
-  !hasOwnReplicas(setup.algorithm)
+  setup.groups.some(
+    (group) => group.service === 'redis' && group.nodes.length >= 3 && !isReplicated(setup, group),
+  )
+
+/** The servers of which one can be promoted, and the fields of a plan in which they are a leader and its replicas. */
+export const replicationOf = (setup: LockSetup) => {
+  const scaled = scaledServiceOf(setup.algorithm)
+  const group =
+    setup.groups.find((one) => one.nodes.length > 1 && isReplicated(setup, one)) ??
+    setup.groups.find(({ service }) => service === scaled)
+  if (group?.definition.replicas === undefined || isQuorum(setup)) return undefined
+  const { service, definition, nodes } = group
+  const hasOptions = isReplicated(setup, group)
+  const fields: Pick<ScenarioPlan, 'servers' | 'services'> = {
+    ...(!(hasOptions && nodes.length > 1) && { servers: 2 }),
+    ...(!hasOptions && { services: { [service]: definition.replicas as Record<string, string> } }),
+  }
+  return { nodeName: definition.nodeName, fields }
+}
 
 /** The first servers, just enough for a majority. */
 export const firstMajority = ({ servers }: LockSetup): readonly string[] =>

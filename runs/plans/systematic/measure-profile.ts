@@ -1,5 +1,6 @@
 /** Measures the profile of a lock, by when a second client gets in. */
 
+import { givesOf } from '#algorithms'
 import { majorityOf } from '#sim'
 import { LONG_WORK_LEASES, renewalsIn } from '../../engine/runner/measure-lock.ts'
 import { RACE_MS } from '../../engine/endings/hindrances.ts'
@@ -7,9 +8,10 @@ import { holdRecordsAt } from '../../engine/endings/hold-records.ts'
 import type { HoldRecord } from '../../engine/endings/hold-records.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import type { LockSetup, MeasuredLock } from '../../engine/plan/lock-setup.ts'
-import { isPlainLock } from '../../engine/plan/lock-setup.ts'
+import { hasOwnService, isPlainLock } from '../../engine/plan/lock-setup.ts'
 import { effectOf } from '../../engine/requests/deciding-requests.ts'
 import type { TracedRun } from '../../engine/requests/traced-requests.ts'
+import { AIMED } from '../../engine/workloads/aimed-faults.ts'
 import type { LockProfile } from './profile.ts'
 import { declaredTimes, FIRST, SECOND } from './scene.ts'
 import type { Scene, SceneTimes } from './scene.ts'
@@ -17,12 +19,22 @@ import type { Scene, SceneTimes } from './scene.ts'
 /** Runs a scene with a full trace. */
 type TraceScene = (scene: Scene) => TracedRun
 
+/** When a read/write lock gives shared grants: to clients that are `asked` to read, by its `own` choice, or `never`. */
+export type Sharing = 'asked' | 'own' | 'never'
+
+/** What the roots of the search depend on, as clients show it that do not compete. */
+export interface SeenAlone {
+  /** The servers that vote on a free lock, and all that get any request. */
+  readonly voters: readonly string[]
+  readonly asked: readonly string[]
+  /** Undefined unless it is a read/write lock. */
+  readonly sharing: Sharing | undefined
+}
+
 /** The profile, with what the search needs to know of the lock. */
-interface Measured {
+interface Measured extends SeenAlone {
   readonly profile: LockProfile
   readonly times: SceneTimes
-  /** The servers that vote on a free lock. */
-  readonly voters: readonly string[]
 }
 
 /** A second client asks so often within a lease. That is the precision of the profile. */
@@ -58,10 +70,14 @@ const holdOf = ({ facts }: TracedRun, client: string): HoldRecord | undefined =>
 /** Two digits: a further request must not change a record. Less than a race is at once. */
 const rounded = (ms: number): number => (ms < RACE_MS ? 0 : Number(ms.toPrecision(2)))
 
+/** Two readers show nothing of a lease. A model that chooses its readers itself may have made both clients one. */
+const areReaders = (traced: TracedRun): boolean =>
+  [FIRST, SECOND].every((client) => holdOf(traced, client)?.isShared === true)
+
 /** The time until the second client got in: null if never, undefined if the run was cut off. */
 const entryAfter = (traced: TracedRun, sinceMs: number | undefined) => {
   const enteredMs = holdOf(traced, SECOND)?.enteredMs
-  if (sinceMs === undefined) return undefined
+  if (sinceMs === undefined || areReaders(traced)) return undefined
   if (enteredMs !== undefined) return rounded(enteredMs - sinceMs)
   return traced.result.why === 'event-budget' ? undefined : null
 }
@@ -90,6 +106,7 @@ const killedAt = (trace: TraceScene, { leaseMs, readyMs }: SceneTimes, atMs: num
 }
 
 const lossIn = (long: TracedRun) => {
+  if (areReaders(long)) return undefined
   const { enteredMs = 0, toldMs = Infinity, releasingMs, isCrashed } = holdOf(long, FIRST) ?? {}
   const lostMs = Math.min(toldMs, holdOf(long, SECOND)?.enteredMs ?? Infinity)
   if (lostMs < (releasingMs ?? Infinity)) return rounded(lostMs - enteredMs)
@@ -106,6 +123,33 @@ const survivesMinority = (
   const faults = voters.slice(majorityOf(voters.length)).map((node) => ({ ...down, node }))
   const traced = trace({ scripts: [[{ atMs: heldMs + RACE_MS }]], faults, keepsData: true })
   return (holdOf(traced, FIRST)?.enteredMs ?? Infinity) < down.forMs
+}
+
+/** All servers restart with their disks while the first client works. */
+const survivesRestart = (trace: TraceScene, times: SceneTimes, setup: LockSetup) => {
+  if (!hasOwnService(setup)) return undefined
+  const { readyMs, heldMs, usualMs, shortMs } = times
+  const at = Math.ceil(heldMs)
+  const traced = trace({
+    scripts: [[{ atMs: readyMs, workMs: usualMs }], [{ atMs: at + 2 * RACE_MS, workMs: shortMs }]],
+    faults: AIMED.restart({ client: FIRST, servers: setup.servers, at, forMs: RACE_MS }),
+  })
+  const { releasingMs } = holdOf(traced, FIRST) ?? {}
+  if (releasingMs === undefined || areReaders(traced)) return undefined
+  return (holdOf(traced, SECOND)?.enteredMs ?? Infinity) >= releasingMs
+}
+
+const CLIENTS_OF_SHARING = 4
+
+const sharingOf = (trace: TraceScene, { algorithm, parameters }: LockSetup, times: SceneTimes) => {
+  if (givesOf(algorithm, parameters).shared !== true) return undefined
+  const scripts = Array.from({ length: CLIENTS_OF_SHARING }, () => [
+    { atMs: times.readyMs, workMs: times.shortMs },
+  ])
+  const shares = (scene: Scene): boolean =>
+    trace(scene).facts.some((one) => one.kind === 'granted' && one.shared === true)
+  if (shares({ scripts })) return 'own'
+  return shares({ scripts, readers: [1] }) ? 'asked' : 'never'
 }
 
 /** The profile; undefined if a client that is alone does not get the lock, or its work hangs. */
@@ -155,7 +199,8 @@ export const measureProfile = (
     afterReleaseMs: entryAfter(released, releasedMs),
     afterCrashMs: killed.entryMs,
     survivesMinority: survivesMinority(trace, times, voters),
-    takesLost: realCode?.observed.takesLost,
+    survivesRestart: survivesRestart(trace, times, setup),
+    takesLost: measured.takesLost,
   })
   const patientMs = times.lasts
     ? affordableMs(trace, longWorkMs, (workMs) => ({ scripts: [[{ atMs: readyMs, workMs }]] }))
@@ -170,5 +215,7 @@ export const measureProfile = (
     profile: { ...profile, longWorkMs },
     times: { ...times, renewsAfterMs, endlessMs, idleMs },
     voters,
+    asked: [...new Set(alone.requests.map(({ to }) => to))],
+    sharing: sharingOf(trace, setup, times),
   }
 }

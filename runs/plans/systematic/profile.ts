@@ -24,9 +24,11 @@ export const profileSchema = v.object({
   afterCrashMs: measured,
   /** For a quorum: whether a client gets the lock while a minority of the servers is down. */
   survivesMinority: v.exactOptional(v.boolean('true or false')),
+  /** For a user's service: whether a second client stays out when all servers restart during a job. */
+  survivesRestart: v.exactOptional(v.boolean('true or false')),
   /** The error with which its own code ended a process in a systematic run; null if it never did. */
   endsProcess: v.exactOptional(v.nullable(v.string('a string, or null'))),
-  /** Whether real code can report a lost lock: by `lost`, a signal, or as a leader. */
+  /** Whether it can report a lost lock: by `me.lost`, `lost`, a signal, or as a leader. */
   takesLost: v.exactOptional(v.boolean('true or false')),
 })
 
@@ -82,10 +84,20 @@ export const profileChanges = (
   ) => (text === undefined ? [] : [{ text, weight, guarantee }])
   const needsAll = before.survivesMinority === true && after.survivesMinority === false
   const isEnding = before.endsProcess === null && typeof after.endsProcess === 'string'
+  const forgets = before.survivesRestart === true && after.survivesRestart === false
   const hasDroppedLost = before.takesLost === true && after.takesLost === false
   return [
     ...change('worse', longWorkChange(before, after)),
     ...change('worse', deadHolderChange(before, after), 'deadlock-freedom'),
+    ...change(
+      'worse',
+      hasDroppedLost ? 'it no longer tells a holder that it has lost the lock' : undefined,
+      'exclusion/belief',
+    ),
+    ...change(
+      'worse',
+      forgets ? 'a second client now gets the lock when its servers restart' : undefined,
+    ),
     ...change(
       'changed',
       needsAll
@@ -104,10 +116,6 @@ export const profileChanges = (
     ...change(
       'note',
       timeChange('the time to the first renewal', before.renewsAfterMs, after.renewsAfterMs),
-    ),
-    ...change(
-      'note',
-      hasDroppedLost ? 'it can no longer report a lost lock, by `lost` or a signal' : undefined,
     ),
   ]
 }

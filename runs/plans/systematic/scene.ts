@@ -1,8 +1,9 @@
 /** A scene: one systematic run, in which each client follows a script. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import type { AnyFaultPlan } from '#sim'
-import { LONG_WORK_LEASES, STEADY_NETWORK } from '../../engine/runner/measure-lock.ts'
+import { LONG_WORK_LEASES } from '../../engine/runner/measure-lock.ts'
 import { withDurableServers } from './sturdier-plans.ts'
 import { progressOf } from '../random/draw.ts'
 import { withClientCopies } from '../../engine/plan/client-copies.ts'
@@ -12,7 +13,7 @@ import { workMaxMsOf } from '../../engine/plan/lock-setup.ts'
 import type { Plan, PlanInput, ScriptTurn } from '../../engine/plan/plan.ts'
 import { statedFor } from '../../engine/plan/service-options.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
-import { trialPlan } from '../../engine/runner/trial.ts'
+import { STEADY_NETWORK, trialPlan } from '../../engine/runner/trial.ts'
 import { lengthOfFault } from '../../engine/workloads/operation/operation-times.ts'
 import type { ClassOverrides } from '../scenarios/index.ts'
 import { onStatedServers } from '../scenarios/stated-servers.ts'
@@ -27,11 +28,13 @@ export interface Scene extends Pick<PlanInput, 'servers' | 'services'> {
   readonly clocks?: PlanInput['clocks']
   /** Whether the first two clients are jobs of one process. */
   readonly isShared?: boolean
-  /** Whether all clients are. */
+  /** For a read/write lock: the numbers of the clients that only read. */
+  readonly readers?: readonly number[]
+  /** Whether all clients are jobs of one process. */
   readonly isCrowded?: boolean
   /** Whether servers that crash keep their data. */
   readonly keepsData?: boolean
-  /** Whether a client asks again in the tick of its release, and gets both replies at once. */
+  /** Whether a client asks again in the tick of its release, and real code gets both replies at once. */
   readonly isHasty?: boolean
   /** How often a refused client asks within a lease. */
   readonly polls?: number
@@ -135,8 +138,9 @@ export const planScene = (lock: AnyAlgorithm, scene: Scene, options: ClassOverri
       clientsPerProcess:
         scene.isCrowded === true ? scripts.length : scene.isShared === true ? 2 : 1,
       scripts: scripts.map((turns) => turns.map(wholeMs)),
+      ...(scene.readers && { readers: [...scene.readers] }),
     },
-    network: { ...STEADY_NETWORK, ...(isHasty && { joinsReplies: true }) },
+    network: { ...STEADY_NETWORK, ...(isHasty && isRealCode(lock) && { joinsReplies: true }) },
     store: given({ fencing }),
     clocks,
     faults: [...faults],

@@ -4,6 +4,7 @@ import { majorityOf } from '#sim'
 import type { AnyFaultPlan, Moment } from '#sim'
 import { hasOwnReplicas } from '../../engine/plan/awaited-replicas.ts'
 import type { ServerGroup } from '../../engine/plan/lock-setup.ts'
+import { scaledServiceOf } from '../../engine/plan/lock-setup.ts'
 import { whyNoFailover } from '../scenarios/stated-servers.ts'
 import { atRelease, defineColumn, duringRequests } from './column.ts'
 import type { FaultMoment, Variant } from './column.ts'
@@ -94,7 +95,7 @@ const withReplica = (
   { service, definition: { nodeName, replicas } }: ServerGroup,
   at: FaultMoment,
 ): readonly Variant[] => {
-  if (replicas === undefined || algorithm.scales !== service) return []
+  if (replicas === undefined || scaledServiceOf(algorithm) !== service) return []
   if (whyNoFailover(base.statedOptions ?? {}) !== undefined) return []
   const [primary, to] = [`${nodeName}-1`, `${nodeName}-2`]
   const crashOf = (node: string) => ({ kind: 'crash', node, at: at(), silent: true }) as const

@@ -1,9 +1,8 @@
 /** Tests the guess that the client which wrote a lock is its holder. */
 
 import type { FactEvent } from '#sim'
-import { STEADY_NETWORK } from '../../engine/runner/measure-lock.ts'
 import { Runner } from '../../engine/runner/runner.ts'
-import { tryTrial } from '../../engine/runner/trial.ts'
+import { STEADY_NETWORK, tryTrial } from '../../engine/runner/trial.ts'
 import { realLock, withoutOwnWork } from './real-lock.ts'
 import type { RealLock } from './real-lock.ts'
 

@@ -4,10 +4,9 @@ import { ALMOST_OVER } from '#checkers'
 import type { FactEvent } from '#sim'
 import { withClientCopies } from '../../engine/plan/client-copies.ts'
 import type { PlanInput } from '../../engine/plan/plan.ts'
-import { runTrial, trialPlan } from '../../engine/runner/trial.ts'
+import { runTrial, STEADY_NETWORK, trialPlan } from '../../engine/runner/trial.ts'
 import { realLock, withoutOwnWork } from './real-lock.ts'
 import type { RealLock } from './real-lock.ts'
-import { STEADY_NETWORK } from '../../engine/runner/measure-lock.ts'
 import { Runner } from '../../engine/runner/runner.ts'
 
 const LEASE_MIN_MS = 100

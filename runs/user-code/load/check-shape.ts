@@ -80,6 +80,7 @@ const lockSchema = v.looseObject({
   answerTimeoutMs: v.optional(plain),
   fencing: v.optional(plain),
   reactsToStop: v.optional(v.boolean('true or false')),
+  reportsLoss: v.optional(v.boolean('true or false')),
   staysAfterRelease: v.optional(v.boolean('true or false')),
   accepts: v.optional(acceptsSchema),
   due: v.optional(dueSchema),
@@ -98,6 +99,7 @@ const lockSchema = v.looseObject({
   acquire: generator,
   release: generator,
   holders: plain,
+  invariant: v.optional(plain),
 })
 
 const protocolSchema = v.looseObject({

@@ -12,7 +12,7 @@ const CHANGES: readonly (string | symbol)[] = [
 
 const refuse = (what: string): never => {
   throw new SimulationError(
-    `its holders() or waiting() changes the servers' data (${what}); it may only read them, so copy an array before sorting it`,
+    `its holders(), waiting() or invariant() changes the servers' data (${what}); it may only read them, so copy an array before sorting it`,
   )
 }
 
@@ -92,6 +92,9 @@ export const withReadOnlyViews = (algorithm: AnyAlgorithm): AnyAlgorithm => {
   const { doorway } = algorithm
   return changedLock(algorithm, {
     holders: (views, lock, parameters) => algorithm.holders(readOnly(views), lock, parameters),
+    ...(algorithm.invariant && {
+      invariant: (views, ...rest) => algorithm.invariant?.(readOnly(views), ...rest),
+    }),
     ...(doorway && {
       doorway: {
         name: doorway.name,

@@ -139,6 +139,19 @@ describe('redis replication', () => {
     expect([view(1).size(), view(2).size()]).toEqual([0, 0])
   })
 
+  it('lets a restarted replica ask again if its master has missed the first request', () => {
+    const { ask, feed, deliver, pass, underway, view, wakeAtMs } = group()
+    ask(set('a'))
+    deliver()
+    feed({ kind: 'crash' }, 1)
+    feed({ kind: 'restart' }, 1)
+    underway.length = 0
+    expect(wakeAtMs(1)).toBe(1_000)
+    pass(1_000)
+    deliver()
+    expect(view(1).size()).toBe(1)
+  })
+
   it('notices a lost message and copies everything', () => {
     const { ask, deliver, underway, view, pass } = group()
     ask(set('a'))

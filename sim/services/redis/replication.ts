@@ -96,6 +96,9 @@ const leave = (
   replication.left = waitMs > LAST_RESEND_MS ? undefined : again
 }
 
+const nextAcknowledgementMs = ({ clockMs }: RedisState): number =>
+  (Math.floor(clockMs / ACKNOWLEDGE_EVERY_MS) + 1) * ACKNOWLEDGE_EVERY_MS
+
 /** Sends everything that is due. Called at the end of every input. */
 export const pump = (state: RedisState, out: Outbox): void => {
   const { replication } = state
@@ -105,7 +108,7 @@ export const pump = (state: RedisState, out: Outbox): void => {
     leave(state, replication, left.master, left.waitMs, out)
   }
   if (replication.role === 'replica') {
-    const nextMs = (Math.floor(state.clockMs / ACKNOWLEDGE_EVERY_MS) + 1) * ACKNOWLEDGE_EVERY_MS
+    const nextMs = nextAcknowledgementMs(state)
     const isSynced = state.options.persistence === 'everysec' && state.unsynced.length === 0
     if (replication.acknowledgeAtMs <= state.clockMs) acknowledge(replication, false, out, isSynced)
     // A clock that was set back must not silence the replica until it has caught up.
@@ -297,8 +300,11 @@ export const rejoin = (
   leader: number | undefined,
   out: Outbox,
 ): void => {
-  if (replication.role === 'replica') acknowledge(replication, true, out)
-  else replication.history = newHistory(state)
+  if (replication.role === 'replica') {
+    acknowledge(replication, true, out)
+    // Its master may be down, too, so it keeps trying.
+    replication.acknowledgeAtMs = nextAcknowledgementMs(state)
+  } else replication.history = newHistory(state)
   if (leader === undefined || leader === replication.master) return
   replication.correction = { leader, atMs: state.clockMs + CORRECTION_MS }
 }

@@ -5,6 +5,7 @@ import { expect } from 'vitest'
 import type { AnyAlgorithm } from '#algorithms'
 import { given } from '../../../runs/engine/plan/defaults.ts'
 import { ON_CLIENTS } from './clients.ts'
+import { OF_MODELS } from './models.ts'
 import { REPORTED } from './reported.ts'
 import { BY_RULE } from './rules.ts'
 import { SCHEDULERS } from './schedulers.ts'
@@ -17,6 +18,7 @@ const TABLE: readonly Truth[] = [
   ...SEMAPHORES,
   ...SCHEDULERS,
   ...ON_CLIENTS,
+  ...OF_MODELS,
 ]
 
 /** Rows for `it.each`, each after its title. */

@@ -7,6 +7,8 @@ const ANY = 'late connection cut-off forgets failover clock stuck setting'
 const OF_ROW = { limits: 'late cut-off', may: 'forgets failover clock' }
 const OF_KEY = { limits: 'late cut-off forgets failover', may: 'clock' }
 const OF_CONNECTION = { limits: 'connection stuck', may: 'late failover clock cut-off' }
+// A session lock of PostgreSQL does not work behind a pooler that shares sessions.
+const OF_POOLED = { ...OF_CONNECTION, limits: 'connection stuck setting' }
 const EARLY = { defects: 'stops-early' }
 
 /** Locks that react to SIGTERM. */
@@ -23,8 +25,8 @@ export const ON_SIGTERM: readonly Truth[] = [
   { lock: 'sigterm.sim.mjs#quits', ...EARLY, ...OF_KEY, fix: /stop the heartbeat last/ },
   { lock: 'release-on-cancel.mjs#early', ...EARLY, ...OF_KEY, fix: /before you release/ },
   { lock: 'release-on-cancel.mjs#late', ...OF_KEY, fix: /tokens/ },
-  { lock: 'closed-pool.mjs#early', ...EARLY, ...OF_CONNECTION, fix: /before you close/ },
-  { lock: 'closed-pool.mjs#late', ...OF_CONNECTION, fix: /tokens/ },
+  { lock: 'closed-pool.mjs#early', ...EARLY, ...OF_POOLED, fix: /before you close/ },
+  { lock: 'closed-pool.mjs#late', ...OF_POOLED, fix: /tokens/ },
 ]
 
 // Without keepalive, `pg` waits for ever for a server that has lost power.
@@ -124,28 +126,24 @@ export const REPORTED: readonly Truth[] = [
     lock: 'goodjob-twice.mjs#published',
     defects: 'not-released',
     also: 'granted-twice',
-    limits: 'connection stuck',
-    may: 'late failover clock cut-off',
+    ...OF_POOLED,
     fix: /unlock as often as you have locked/,
   },
   {
     lock: 'goodjob-twice.mjs#repaired',
-    limits: 'connection stuck',
-    may: 'late failover clock cut-off',
+    ...OF_POOLED,
     fix: /tokens/,
   },
   {
     lock: 'que-pool.mjs#published',
     defects: 'not-released',
     also: 'granted-twice',
-    limits: 'connection stuck',
-    may: 'late failover clock cut-off',
+    ...OF_POOLED,
     fix: /unlock on the connection that has the lock/,
   },
   {
     lock: 'que-pool.mjs#repaired',
-    limits: 'connection stuck',
-    may: 'late failover clock cut-off',
+    ...OF_POOLED,
     fix: /tokens/,
   },
   {
@@ -172,6 +170,8 @@ export const REPORTED: readonly Truth[] = [
   {
     lock: 'redbeat-extend.mjs#published',
     defects: 'renews-other',
+    // It renews the key of the next holder, and so never learns of its loss.
+    also: 'never-told',
     limits: 'late cut-off forgets',
     may: 'clock failover',
     fix: /compare the owner and renew/,
@@ -256,8 +256,7 @@ export const REPORTED: readonly Truth[] = [
   },
   {
     lock: 'postgres-advisory',
-    limits: 'connection stuck',
-    may: 'late failover clock cut-off',
+    ...OF_POOLED,
     fix: /tokens/,
   },
   { lock: 'zk-sequential', limits: 'late cut-off', may: 'clock setting', fix: /tokens/ },

@@ -260,4 +260,11 @@ export const zooKeeperMutants: readonly AnyMutant[] = [
       guarantee: 'deadlock-freedom',
     },
   },
+  {
+    fault: 'a writer does not wait for the readers before it',
+    file: 'algorithms/zookeeper/zk-read-write.ts',
+    find: 'isWriter(own) || isWriter(name)',
+    replace: 'isWriter(name)',
+    probe: { lock: 'zk-read-write', under: 'none', guarantee: 'exclusion/effect' },
+  },
 ]

@@ -33,14 +33,17 @@ const isTangled = (facts: readonly FactEvent[]): boolean => {
  */
 const areTwoBelieving = (facts: readonly FactEvent[]): boolean => {
   const believing = new Map<string, string>()
+  const shared = new Set<string>()
   return facts.some((event) => {
     const { kind, node } = event
     if (kind === 'granted') believing.set(event.hold, node)
+    if (kind === 'granted' && event.shared === true) shared.add(event.hold)
     if (kind === 'releasing' || kind === 'lost') believing.delete(event.hold)
     if (kind === 'crashed') {
       for (const [hold, client] of believing) if (client === node) believing.delete(hold)
     }
-    return new Set(believing.values()).size > 1
+    const hasWriter = [...believing.keys()].some((hold) => !shared.has(hold))
+    return hasWriter && new Set(believing.values()).size > 1
   })
 }
 

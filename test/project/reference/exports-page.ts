@@ -8,7 +8,7 @@ import { declared, fieldsOf, sourceAt } from './fields.ts'
 const GROUPS: Readonly<Record<string, string>> = {
   'Write a lock': `
     defineAlgorithm defineProtocol isProtocol duration count flag oneOf clock monotonic sleep all race spawn stop post receive note majorityOf
-    Algorithm AnyAlgorithm Protocol Client Coordinator Decision Outsider Grant Gives Due Claim Needs Fencing ReleaseOutcome
+    Algorithm AnyAlgorithm Protocol Client Coordinator Decision Outsider Grant SharedGrant Gives Due Claim Needs Fencing ReleaseOutcome
     Process Effect Task Mailbox Reply Origin DurationParameter CountParameter FlagParameter ChoiceParameter ParameterValues`,
   'Test an operation': `isOperation JobResult`,
   'Who holds the lock': `

@@ -64,6 +64,7 @@ Below, \`*\` marks a generator function, and \`parameters\` has the values of th
       'A lock is defined with `defineAlgorithm({ … })`.',
       ...byNeed(fieldsIn(LOCK, 'Algorithm')),
       written('The result of `acquire`', LOCK, 'Grant'),
+      written('The same for a read/write lock', LOCK, 'SharedGrant'),
       written('The result of `gives`', LOCK, 'Gives'),
       written('The result of `ttlParameter`', LOCK, 'TtlParameter'),
       written('The `doorway`', LOCK, 'Doorway'),

@@ -16,8 +16,10 @@ import type { Broken, Rule } from './rule.ts'
 import { serverClock } from './server-clock.ts'
 import { tokensGrow } from './tokens-grow.ts'
 import { commitsFirst } from './commits-first.ts'
+import { keepsInvariant } from './keeps-invariant.ts'
 import { workEnds } from './work-ends.ts'
 import { readsLatest } from './reads-latest.ts'
+import { servesAll } from './serves-all.ts'
 
 /** The first rule that is broken names a defect, so the more specific ones come first. */
 export const RULES: readonly Rule[] = [
@@ -36,6 +38,8 @@ export const RULES: readonly Rule[] = [
   workEnds,
   callsReturn,
   readsLatest,
+  servesAll,
+  keepsInvariant,
 ]
 
 /** The defect by the first rule that this harm breaks. */

@@ -1,5 +1,6 @@
-/** is-told: a leader, or a lock with `lost` or a signal, reports a loss within one lease after the servers answer again. */
+/** is-told: a leader, or a lock with `lost`, `me.lost` or a signal, reports a loss within one lease after the servers answer again. */
 
+import type { AnyAlgorithm } from '#algorithms'
 import { roundedDuration } from '../../plan/fault-words.ts'
 import { isClient, isPlainLock } from '../../plan/lock-setup.ts'
 import type { FaultSpan } from '../hindrances.ts'
@@ -24,18 +25,31 @@ const reconnectedMs = ({ fault, fromMs, toMs, lingersMs = 0 }: FaultSpan): numbe
     ? toMs
     : toMs + lingersMs + Math.min(RECONNECT_MAX_MS, 2 * (toMs - fromMs) + 300)
 
+const reporterOf = ({ realCode }: AnyAlgorithm): string =>
+  realCode === undefined
+    ? '`yield* me.lost(why)`'
+    : (realCode.notes.lossReport?.by ?? 'a call of lost()')
+
+const SILENT = { intent: 'the real lock cannot tell its holder', inModel: 'reportsLoss: false' }
+
 export const isTold: Rule = {
   name: 'is-told',
   demand: 'a holder that has lost the lock must be told',
   lostGrant({ setup, measured, spans, facts }, { hold, revoked, excuse }, guarantee) {
-    const { takesLost = false, carrier } = measured
+    const { takesLost = false, ignoresSessionEnd = false, carrier } = measured
     const isSession = carrier === 'connection'
     if (guarantee !== 'exclusion/belief' || excuse === undefined || revoked === undefined)
       return undefined
-    if (!isPlainLock(measured) || !takesLost || !(setup.renews || isSession)) return undefined
+    if (!isPlainLock(measured) || !(takesLost || ignoresSessionEnd) || !(setup.renews || isSession))
+      return undefined
     if (!spans.every((span) => isNoticeable(span, isSession))) return undefined
     const { enteredMs = 0, toldMs = Infinity, releasingMs = 0 } = finalRecordOf(facts, hold)
-    const untilMs = Math.min(toldMs, releasingMs)
+    // A leader that keeps trying may get the lock back, and then has nothing to report.
+    const back = facts.find(
+      (one) =>
+        one.kind === 'service-granted' && one.client === hold.client && one.atMs > revoked.atMs,
+    )
+    const untilMs = Math.min(toldMs, releasingMs, back?.atMs ?? Infinity)
     const overMs = Math.max(revoked.atMs, enteredMs, ...spans.map(reconnectedMs))
     if (untilMs - overMs <= setup.leaseMs) return undefined
     return {
@@ -43,7 +57,8 @@ export const isTold: Rule = {
       way: 'never-told',
       ...ownRequests(hold, 'work', untilMs),
       text: `${hold.client} has lost the lock, and works on for ${roundedDuration(untilMs - revoked.atMs)} without being told`,
-      hint: HINTS.reportLoss(setup.algorithm.realCode?.notes.lossReport?.by ?? 'a call of lost()'),
+      hint: HINTS.reportLoss(reporterOf(setup.algorithm)),
+      declaration: takesLost ? undefined : SILENT,
     }
   },
 }

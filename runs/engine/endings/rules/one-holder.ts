@@ -1,7 +1,9 @@
 /** one-holder: `acquire` succeeds only if it has taken a free lock, or a free permit of a semaphore. */
 
+import { givesOf } from '#algorithms'
 import { isClient } from '../../plan/lock-setup.ts'
 import type { FailedRun, Revoked } from '../failed-run.ts'
+import { serverFailure } from '../failed-run.ts'
 import { HINTS } from '../hints.ts'
 import { isTakeover, isUnlockRepeated, leaseWords } from '../lost-grant.ts'
 import type { LostGrant } from '../lost-grant.ts'
@@ -40,12 +42,23 @@ const takenOver = (run: FailedRun, revoked: Revoked): Broken | undefined => {
   return { name: 'ends-other', way: 'taken-early', ...request, text }
 }
 
-const grantedTwice = ({ facts }: FailedRun, { hold, usedMs }: LostGrant): Broken => ({
+const SHARING = {
+  intent: 'readers are meant to hold it together',
+  inModel: '`shared: true` in the result of `gives`, and in the grant of a reader',
+}
+
+/** Whether the lock may be a read/write lock that does not say so. */
+const mayShare = ({ setup: { algorithm, parameters }, plan }: FailedRun): boolean =>
+  plan.faults.length === 0 && givesOf(algorithm, parameters).shared === undefined
+
+const grantedTwice = (run: FailedRun, { hold, usedMs }: LostGrant): Broken => ({
   name: 'granted-twice',
   way: 'granted-twice',
   ...ownRequests(hold, 'acquire', usedMs),
-  hold: facts.filter((one) => one.kind === 'granted').findLast(({ atMs }) => atMs <= usedMs)?.hold,
-  text: 'two clients get the lock at once, although no server has failed',
+  hold: run.facts.filter((one) => one.kind === 'granted').findLast(({ atMs }) => atMs <= usedMs)
+    ?.hold,
+  text: `two clients get the lock at once, although no server has ${serverFailure(run, usedMs) ? 'lost it' : 'failed'}`,
+  declaration: mayShare(run) ? SHARING : undefined,
 })
 
 export const oneHolder: Rule = {

@@ -34,6 +34,10 @@ export interface Rule {
   stoppedCaller?(run: FailedRun, witness: readonly FactEvent[]): Broken | undefined
   /** A job failed because it had read an old value. */
   staleRead?(run: FailedRun, stale: FactOf<'stale-read'>): Broken | undefined
+  /** This client kept asking while others got the lock again and again. */
+  starvedClient?(run: FailedRun, asked: FactOf<'acquiring'>, untilMs: number): Broken | undefined
+  /** The data of the servers failed the invariant of the lock. */
+  failedInvariant?(run: FailedRun, failed: FactOf<'invariant-failed'>): Broken | undefined
   /** The tokens did not protect the data. */
   wrongTokens?(run: FailedRun): Broken | undefined
 }

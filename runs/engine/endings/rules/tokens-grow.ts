@@ -23,8 +23,13 @@ export const tokensGrow: Rule = {
       )
       .sort((one, other) => one.grantedMs - other.grantedMs)
     for (const [index, first] of holds.entries()) {
-      const next = holds[index + 1]
-      if (next === undefined || next.token > first.token) continue
+      const later = holds.slice(index + 1)
+      // Readers have no order among themselves, so a writer is compared with each of them.
+      const rivals = holds.some(({ isShared }) => isShared)
+        ? later.filter(({ isShared }) => !(isShared === true && first.isShared === true))
+        : later.slice(0, 1)
+      const next = rivals.find(({ token }) => token <= first.token)
+      if (next === undefined) continue
       const requests = ownRequests(
         first,
         'acquire',

@@ -83,3 +83,15 @@ export const checkedOrigins = (what: string, origins: readonly Origin[]): readon
   }
   return origins
 }
+
+/**
+ * Checks what `invariant` returned: true if it holds, and otherwise false or a message.
+ *
+ * @throws SimulationError with the returned value, and what to return instead
+ */
+export const checkedInvariant = (result: unknown = true): boolean | string => {
+  if (typeof result === 'boolean' || typeof result === 'string') return result
+  throw new SimulationError(
+    `its invariant() returned ${shown(result)}; return true if it holds, and otherwise false or a message`,
+  )
+}

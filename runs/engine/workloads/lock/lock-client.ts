@@ -3,10 +3,11 @@
 import { mark, sleep } from '#sim'
 import type { Activity, Alarm, Fact, Node, Origin, Process, ServiceClients, World } from '#sim'
 import type { AnyGrant, AnyLock, Client, Fencing, Grant, Needs, Outsider } from '#algorithms'
+import { numberOfNode } from '../../plan/lock-setup.ts'
 import type { ClientProgress, RunContext } from '../run-context.ts'
 import { checkedGrant, checkedOutcome } from './check-returns.ts'
 import type { Plan } from '../../plan/plan.ts'
-import { doWork } from './protected-work.ts'
+import { doWork, isSharedGrant } from './protected-work.ts'
 import { checkedGenerator } from '../run-context.ts'
 import { leave, onMachine, rest } from '../stopping.ts'
 
@@ -34,6 +35,8 @@ export interface ClientState extends ClientProgress {
 export interface Shared extends Pick<RunContext, 'world' | 'services' | 'stream'> {
   readonly plan: Plan
   readonly fencing: Fencing
+  /** Whether it is a read/write lock. */
+  readonly offersShared: boolean
   readonly algorithm: AnyLock
   readonly parameters: Readonly<Record<string, never>>
   readonly store: (node: Node) => ServiceClients['store']
@@ -59,6 +62,7 @@ export function* runDaemon(shared: Shared, node: Node): Process {
     services: services(node) as Client<Needs, unknown>['services'],
     token: () => `${name}.${++tokens}`,
     jitterMs: (maxMs: number) => stream.pick(Math.floor(maxMs) + 1),
+    reads: false,
     lost: nothingIsLost,
   })
   const daemon = algorithm.jobs?.find((one) => one.name === name)
@@ -86,6 +90,7 @@ const clientOf = (shared: Shared, member: ClientState): Client<Needs, unknown> =
       lock: LOCK,
       services: shared.services(node) as Client<Needs, unknown>['services'],
       session: undefined,
+      reads: shared.plan.workload.readers?.includes(numberOfNode(name)) === true,
       job: {
         givesUp: false,
         isCalm: shared.plan.faults.length === 0,
@@ -166,7 +171,9 @@ export function* holdLock(
   shared.acquired(me)
   member.believes = hold
   watchValidity(shared.world, member, hold, held)
-  const granted = grantedFact(hold, held)
+  const granted = isSharedGrant(shared, held)
+    ? { ...grantedFact(hold, held), shared: true }
+    : grantedFact(hold, held)
   yield* mark(due ? { ...granted, dueMs: due.dueMs } : granted, actFor(member, hold, 'holding'))
 
   const use = yield* doWork(shared, client, hold, held, isRepeated)

@@ -1,13 +1,15 @@
 /** The workload of a lock: clients keep asking for it, and change the store when they have it. */
 
-import { isLock, leaseMsOf } from '#algorithms'
+import { givesOf, hasInvariant, isLock, leaseMsOf } from '#algorithms'
 import type { AnyLock } from '#algorithms'
-import { lockCheckers } from '#checkers'
+import { lockCheckers, lockCheckersWithInvariant } from '#checkers'
 import { CLIENT_AIMS, pickOne } from '#sim'
 import type { Aim, Stream } from '#sim'
 import { READERS } from '../../endings/hold-readers.ts'
+import { withReaders } from '../../plan/defaults.ts'
 import { STORE } from '../../plan/lock-setup.ts'
 import type { LockWithClients } from '../../plan/lock-setup.ts'
+import type { Plan } from '../../plan/plan.ts'
 import type { Workload, WorkloadDefinition } from '../workload.ts'
 import { runClient } from './lock-client.ts'
 import { drawLockShape } from './lock-shape.ts'
@@ -36,6 +38,15 @@ const drawAim = (stream: Stream, targets: LockWithClients, client: string | unde
   }
 }
 
+/** About half of the clients of a read/write lock only read. */
+const drawReaders = (stream: Stream, plan: Plan): Plan => {
+  const numbers = Array.from({ length: plan.clients }, (_, index) => index + 1)
+  return withReaders(
+    plan,
+    numbers.filter(() => stream.pick(2) === 0),
+  )
+}
+
 /** The workload of any lock. Other workloads change parts of it. */
 export const workloadOfLock = (lock: AnyLock): Workload => ({
   kind: 'lock',
@@ -44,7 +55,7 @@ export const workloadOfLock = (lock: AnyLock): Workload => ({
       const isTold = lock.realCode?.observed.holderBy === 'told'
       return startLock(lock, context, runClient, isTold ? watchToldGrants : undefined)
     },
-    checkers: lockCheckers,
+    checkers: hasInvariant(lock) ? lockCheckersWithInvariant : lockCheckers,
     stores: [STORE],
   },
   plans: {
@@ -54,6 +65,10 @@ export const workloadOfLock = (lock: AnyLock): Workload => ({
     aims: ({ clients }) => clients.flatMap((node) => CLIENT_AIMS.map((event) => ({ node, event }))),
     drawAim,
     drawShape: drawLockShape,
+    drawPlan: (choice, setup, draw) =>
+      givesOf(lock, setup.parameters).shared === true
+        ? drawReaders(choice.stream('plan-of-readers'), draw(setup))
+        : draw(setup),
   },
   search: { systematic: 'lock' },
   failures: {

@@ -1,17 +1,22 @@
-/** What a holder does: read the counter, work, and write it back incremented; or the lock's own work. */
+/** What a holder does: read the counter, work, and write it back incremented or read it again; or the lock's own work. */
 
-import { leaseMsOf } from '#algorithms'
-import type { AnyGrant, Client, Grant, Needs } from '#algorithms'
+import { isRealCode, leaseMsOf } from '#algorithms'
+import type { AnyGrant, Client, Grant, Needs, SharedGrant } from '#algorithms'
 import { clock, mark, monotonic, note, sleep } from '#sim'
 import type { Process } from '#sim'
 import { WORK_THREW } from '../../endings/hold-records.ts'
 import { workMsOfRound } from '../../plan/work.ts'
 import { checkedGenerator } from '../run-context.ts'
+import { watchWork } from './blocked-work.ts'
 import { checkedGrant, checkedOutcome } from './check-returns.ts'
 import type { ClientState, OpenClient, Shared } from './lock-client.ts'
 
 /** `changed`: the store refused the write because another client had written since. `stale`: even before the read. */
-type StoreUse = 'written' | 'changed' | 'stale' | 'failed'
+type StoreUse = 'written' | 'read' | 'changed' | 'stale' | 'failed'
+
+/** A grant of another lock may have a field of that name for its own use. */
+export const isSharedGrant = ({ offersShared }: Shared, held: SharedGrant): boolean =>
+  offersShared && Boolean(held.shared)
 
 /** Takes the lock a second time inside the critical section and releases that. The outer hold must survive it. */
 function* enterAgain(
@@ -78,10 +83,16 @@ function* useStore(
   const why =
     (careful ? yield* whyNotWrite(member, held) : undefined) ??
     (workControl && (yield* workControl.whyStop(me, held)))
+  if (isSharedGrant(shared, held)) {
+    // A single read could not conflict with a writer.
+    if (why === undefined) yield* store.read(held.token, storeTimeoutMs)
+    return 'read'
+  }
   if (why !== undefined) {
     yield* mark({ kind: 'write-skipped', hold, why })
     return 'failed'
   }
+
   const value = read.value + 1
   yield* mark({ kind: 'write-sent', hold, value })
   const compares = fencing === 'compare'
@@ -101,8 +112,8 @@ function* useStore(
 }
 
 function* doOwnWork(
-  { algorithm, parameters }: Shared,
-  { me }: OpenClient,
+  { algorithm, parameters, plan, world }: Shared,
+  { me, member }: OpenClient,
   { hold, held, scriptedMs = 0, writes }: PlannedWork,
 ): Process<StoreUse> {
   const workControl = algorithm.realCode?.hooks.workControl
@@ -118,7 +129,11 @@ function* doOwnWork(
     }
   }
   if (!writes) return 'failed'
+  // Real code knows what its work waits for, and states that itself.
+  const isWatched = plan.faults.length === 0 && !isRealCode(algorithm)
+  const stopWatching = isWatched ? watchWork(world, member.node, hold) : undefined
   yield* checkedGenerator('work', algorithm.work?.(me, held, parameters) as Process)
+  stopWatching?.()
   return 'written'
 }
 

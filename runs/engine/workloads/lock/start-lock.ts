@@ -3,6 +3,7 @@
 import { services, SimulationError, wordsOf } from '#sim'
 import type { Node, Origin, Process, RevokeCause, Server, ServiceClients, World } from '#sim'
 import type { AnyLock, Client, Needs } from '#algorithms'
+import { givesOf } from '#algorithms'
 import { keepRunning, newClient } from '../run-context.ts'
 import { checkedOrigins } from './check-returns.ts'
 import type { Plan } from '../../plan/plan.ts'
@@ -14,6 +15,7 @@ import { watchServers } from './server-grants.ts'
 import { runDaemon, LOCK } from './lock-client.ts'
 import type { Shared, ClientState } from './lock-client.ts'
 import { watchCommits } from './committed-writes.ts'
+import { watchInvariant } from './server-invariant.ts'
 
 /** How often to check whether the last messages to the store have arrived, in ms. */
 const DRAIN_MS = 1_000
@@ -42,6 +44,7 @@ export const startLock = (
     world,
     plan,
     fencing,
+    offersShared: givesOf(lock, parameters).shared === true,
     algorithm: lock,
     parameters: parameters as Shared['parameters'],
     services: context.services,
@@ -69,7 +72,9 @@ export const startLock = (
     changing: grants.remember,
     ...watchProlonged(world, lock, resolved, members, grants.holders),
     handled: watchServers(world, lock, resolved),
+    // Only real code has a transaction, and only a model an invariant.
     ...watchCommits(world, lock, committed),
+    ...watchInvariant(world, lock, resolved),
     deserted: drain,
     ...assertHolds([...resolved.clients, ...resolved.daemons]),
   }

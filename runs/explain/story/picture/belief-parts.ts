@@ -7,10 +7,12 @@ export interface BeliefPart extends Span {
   readonly isTrue: boolean
   /** Whether an earlier part was true. */
   readonly wasTrue: boolean
+  /** Whether the client holds the lock as a reader. */
+  readonly isShared?: boolean | undefined
 }
 
 /** A belief, cut where it becomes false or true again. */
-export const beliefParts = ({ fromMs, toMs, truths }: Belief): readonly BeliefPart[] => {
+export const beliefParts = ({ fromMs, toMs, truths, isShared }: Belief): readonly BeliefPart[] => {
   const parts: BeliefPart[] = []
   let atMs = fromMs
   for (const [index, truth] of truths.entries()) {
@@ -18,7 +20,7 @@ export const beliefParts = ({ fromMs, toMs, truths }: Belief): readonly BeliefPa
     if (truth.fromMs > atMs) {
       parts.push({ fromMs: atMs, toMs: truth.fromMs, isTrue: false, wasTrue })
     }
-    parts.push({ ...truth, isTrue: true, wasTrue })
+    parts.push({ ...truth, isTrue: true, wasTrue, isShared })
     atMs = truth.toMs
   }
   if (atMs < toMs) parts.push({ fromMs: atMs, toMs, isTrue: false, wasTrue: truths.length > 0 })

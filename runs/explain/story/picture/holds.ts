@@ -11,6 +11,8 @@ export interface Belief extends Span {
   readonly client: string
   readonly hold: string
   readonly token?: number
+  /** Set for the hold of a reader. */
+  readonly isShared?: true
   /** The parts of it during which the servers had granted the lock to this client. */
   readonly truths: readonly Span[]
 }
@@ -108,13 +110,14 @@ const beliefsOf = (
   const spans = collectSpans<Belief>(endMs)
   followBeliefs(
     events,
-    ({ node, hold, atMs, token }) =>
+    ({ node, hold, atMs, token, shared }) =>
       spans.begin(hold, {
         client: node,
         hold,
         fromMs: atMs,
         truths: [],
         ...(token === undefined ? {} : { token }),
+        ...(shared === true && { isShared: true as const }),
       }),
     (_client, hold, atMs) => spans.end(hold, atMs),
   )
@@ -133,21 +136,25 @@ const overlapsOf = (
 ): readonly Overlap[] => {
   const spans = collectSpans<Overlap>(endMs)
   const believers = new Set<string>()
+  const readers = new Set<string>()
   const only = 'overlap'
   const changed = (atMs: number): void => {
     const clients = [...believers]
+    const isCrowded = clients.length > permits && !clients.every((client) => readers.has(client))
     const overlap = spans.open(only)
     // Several changes at one instant are one.
-    if (overlap?.fromMs === atMs && clients.length > permits) overlap.clients = clients
+    if (overlap?.fromMs === atMs && isCrowded) overlap.clients = clients
     else {
       spans.end(only, atMs)
-      if (clients.length > permits) spans.begin(only, { fromMs: atMs, clients })
+      if (isCrowded) spans.begin(only, { fromMs: atMs, clients })
     }
   }
   followBeliefs(
     events,
-    ({ node, atMs }) => {
+    ({ node, atMs, shared }) => {
       if (believers.has(node)) return
+      if (shared === true) readers.add(node)
+      else readers.delete(node)
       believers.add(node)
       changed(atMs)
     },

@@ -5,13 +5,14 @@ import type { Disturbance } from './disturbances.ts'
 
 const BELIEFS = {
   true: ['has the lock', 'has it'],
+  shared: ['has the lock as a reader', 'reader'],
   noLonger: ['still believes it has the lock', 'still believes it'],
   notYet: ['believes it has the lock', 'believes it'],
 } as const
 
 /** What to write on a part of a belief, the longest text first. */
-export const beliefTexts = ({ isTrue, wasTrue }: BeliefPart): readonly string[] =>
-  BELIEFS[isTrue ? 'true' : wasTrue ? 'noLonger' : 'notYet']
+export const beliefTexts = ({ isTrue, wasTrue, isShared }: BeliefPart): readonly string[] =>
+  BELIEFS[isTrue ? (isShared === true ? 'shared' : 'true') : wasTrue ? 'noLonger' : 'notYet']
 
 const INSTANTS = ['clock', 'promoted', 'signal', 'refused', 'evicted'] as const
 

@@ -13,7 +13,7 @@ import {
 import { defineFaultClass } from './fault-class.ts'
 import type { ClassDraw } from './fault-class.ts'
 import type { LockWithClients } from '../../../engine/plan/lock-setup.ts'
-import { isClient } from '../../../engine/plan/lock-setup.ts'
+import { isClient, isReplicated, scaledServiceOf } from '../../../engine/plan/lock-setup.ts'
 import { anyLength } from './lengths.ts'
 
 /** Longer than the minute within which a free lock must be granted. */
@@ -145,11 +145,11 @@ export const failover = defineFaultClass({
       (fault.kind === 'partition' && !fault.groups.flat().some(isClient))),
   ruledOut: whyNoFailover,
   draw(stream, targets) {
-    const { algorithm, parameters, groups, leaseMs } = targets
+    const { algorithm, groups, leaseMs } = targets
     const group = groups.find(({ nodes }) => nodes.length > 0)
     if (group === undefined) return { skip: 'it has no servers' }
     const { service, definition, nodes } = group
-    const { nodeName, firstLeader, replicas, options } = definition
+    const { nodeName, firstLeader, replicas } = definition
     if (firstLeader !== undefined && nodes.length > 1) {
       const node = pickOne(stream, nodes)
       return {
@@ -164,13 +164,8 @@ export const failover = defineFaultClass({
       }
     }
     if (replicas === undefined) return { skip: 'its servers have no replicas' }
-    const own = algorithm.services?.(parameters as never)[service]
-    const usual = options as Readonly<Record<string, unknown>>
-    // Some locks define how their servers replicate.
-    const replicates = Object.keys(replicas).some(
-      (name) => own?.[name] !== undefined && own[name] !== usual[name],
-    )
-    if (!replicates && (nodes.length > 1 || algorithm.scales !== service)) {
+    const replicates = isReplicated(targets, group)
+    if (!replicates && (nodes.length > 1 || scaledServiceOf(algorithm) !== service)) {
       return { skip: 'its servers are independent, without replicas' }
     }
     const at = drawMoment(stream, targets)

@@ -1,13 +1,12 @@
 /** The moves at the end of an attempt: who asks next, and when. */
 
-import { isRealCode } from '#algorithms'
 import type { AttemptSite } from '../search/sites.ts'
 import { amend, arrive, followWith, leaf, MANY_HOLDS, moveOf } from './move.ts'
 import type { Move, ParentRun } from './move.ts'
 
 export function* endMoves(
   attempt: AttemptSite,
-  { times, sites, setup, scene }: ParentRun,
+  { times, sites, scene }: ParentRun,
 ): Generator<Move> {
   const { leaseMs, shortMs, usualMs, fullMs, idleMs } = times
   const { left, enteredMs, job } = attempt
@@ -24,7 +23,7 @@ export function* endMoves(
   yield leaf(moveOf('after-timeouts', 8, ...againAt(lastMs + idleMs)))
   const many = Array.from({ length: MANY_HOLDS - 1 }, () => ({}))
   yield leaf(moveOf('again-often', 8, followWith(attempt, ...many)))
-  if (!isRealCode(setup.algorithm) || scene.faults !== undefined) return
+  if (scene.faults !== undefined) return
   const next = arrive({ atMs: left.atMs + 2 * shortMs, workMs: shortMs })
   yield leaf(moveOf('same-tick', 5, amend({ isHasty: true }), followWith(attempt, {}), next))
 }

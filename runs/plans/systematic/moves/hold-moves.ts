@@ -1,6 +1,5 @@
 /** The moves at a hold: other work, and faults that hit its client or its servers. */
 
-import { isRealCode } from '#algorithms'
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
 import { isPlainLock, STORE } from '../../../engine/plan/lock-setup.ts'
 import { WORK_FAILURES } from '../../../engine/plan/plan.ts'
@@ -13,6 +12,7 @@ import {
   arrive,
   changeJob,
   endWorkAt,
+  errorsOf,
   followWith,
   inject,
   leaf,
@@ -58,7 +58,7 @@ function* ties(hold: HoldSite, { setup, times }: ParentRun): Generator<Move> {
   ]
   yield moveOf('tie', 3, ...both)
   const [database] = nodesOf(setup, 'sql')
-  if (database === undefined || !isRealCode(setup.algorithm)) return
+  if (database === undefined) return
   const slow = slowCommits(
     database,
     Math.floor(askedMs),
@@ -127,26 +127,15 @@ const POLLS_OF_ERRORS = 16
 
 /** Two clients ask while the servers are down, or keep giving one error. */
 function* outages(hold: HoldSite, parent: ParentRun): Generator<Move> {
-  const {
-    times,
-    setup: {
-      algorithm,
-      parameters,
-      groups: [group],
-    },
-  } = parent
+  const { times, setup } = parent
+  const [group] = setup.groups
   if (group === undefined) return
   const aim = aimAtHold(hold, parent, LONG_OUTAGE_MS)
   const job = { atMs: aim.at + RACE_MS, workMs: times.usualMs }
   const both = [changeJob(hold, job), arrive(job)]
-  const { definition, nodes, service } = group
-  const options = {
-    ...(definition.options as object),
-    ...algorithm.services?.(parameters as never)[service],
-  }
-  const errors = isRealCode(algorithm) ? (definition.refusals?.(options) ?? []) : []
+  const { nodes } = group
   // A server that has lost its scripts takes them again at once.
-  for (const error of errors.filter((one) => one !== 'NOSCRIPT')) {
+  for (const error of errorsOf(parent, group).filter((one) => one !== 'NOSCRIPT')) {
     const refusals = inject(refusedWith(error, { ...aim, servers: nodes, forMs: outageMs(times) }))
     const often = amend({ polls: POLLS_OF_ERRORS })
     yield leaf({ ...moveOf('errors', 9, ...both, often, refusals), variant: error })

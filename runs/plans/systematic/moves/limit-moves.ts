@@ -3,14 +3,19 @@
 import { evictingServers, majorityOf } from '#sim'
 import type { EndingName } from '../../../engine/endings/endings.ts'
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
-import { hasOwnReplicas } from '../../../engine/plan/awaited-replicas.ts'
 import { WORST_POLICY } from '../../../engine/plan/eviction-policy.ts'
-import { STORE } from '../../../engine/plan/lock-setup.ts'
+import {
+  hasOwnService,
+  isReplicated,
+  scaledServiceOf,
+  STORE,
+} from '../../../engine/plan/lock-setup.ts'
+import type { LockSetup } from '../../../engine/plan/lock-setup.ts'
 import { effectOf } from '../../../engine/requests/deciding-requests.ts'
 import { AIMED, laggingFailover } from '../../../engine/workloads/aimed-faults.ts'
-import { ensembleOf, isQuorum, serversWithDisk } from '../../scenarios/scenario.ts'
+import { ensembleOf, isQuorum, replicationOf, serversWithDisk } from '../../scenarios/scenario.ts'
 import type { HoldSite } from '../search/sites.ts'
-import { amend, arrive, endWorkAt, inject } from './move.ts'
+import { amend, arrive, endWorkAt, inject, optionsOf } from './move.ts'
 import type { Move, ParentRun, SceneEdit } from './move.ts'
 
 /** A fault for the holder and all servers, when its work has just begun. */
@@ -30,6 +35,19 @@ const decidingServer = ({ requests }: HoldSite, { setup }: ParentRun): readonly 
   return [ensembleOf(setup)?.leader ?? votes[0] ?? setup.servers[0] ?? []].flat()
 }
 
+/** The servers that restart with their disks, which shows what they had only in memory: one of a user's service, and a majority of any quorum. */
+const restartedTogether = (one: readonly string[], setup: LockSetup) => {
+  const leader = ensembleOf(setup)?.leader
+  const majorities = setup.groups
+    .filter((group) => group.nodes.length > 1 && !isReplicated(setup, group))
+    .map(({ nodes }) =>
+      nodes
+        .toSorted((node, other) => Number(other === leader) - Number(node === leader))
+        .slice(0, majorityOf(nodes.length)),
+    )
+  return hasOwnService(setup) ? [one, ...majorities] : majorities
+}
+
 type LimitFault = readonly [name: string, seeks: EndingName, ...edits: readonly SceneEdit[]]
 
 /** The faults that take the lock away at once. */
@@ -40,6 +58,8 @@ function* suddenLosses(hold: HoldSite, parent: ParentRun): Generator<LimitFault>
   const one = { ...all, servers: decidingServer(hold, parent) }
   if (measured.carrier === 'connection')
     yield ['restart', 'connection', amend({ keepsData: true }), inject(AIMED.restart(all))]
+  for (const [variant, servers] of restartedTogether(one.servers, setup).entries())
+    yield [`restart ${variant}`, 'forgets', inject(AIMED.restart({ ...all, servers }))]
   if (one.servers.length > 0) {
     if (groups.some(({ definition }) => definition.keepsDisk === undefined))
       yield ['lost data', 'forgets', inject(AIMED.emptyRestart(one))]
@@ -53,14 +73,14 @@ function* suddenLosses(hold: HoldSite, parent: ParentRun): Generator<LimitFault>
     const services = { redis: { eviction: WORST_POLICY } }
     yield ['eviction', 'evicted', amend({ services }), inject(AIMED.evict({ ...all, servers }))]
   }
-  if (algorithm.realCode?.notes.mayHavePooler === true && measured.carrier !== 'lease')
+  const main = groups.find(({ service }) => service === scaledServiceOf(algorithm)) ?? groups[0]
+  const isOnPostgres = main?.service === 'sql' && optionsOf(parent, main)['flavour'] === 'postgres'
+  if (isOnPostgres && measured.carrier !== 'lease')
     yield ['pooler', 'setting', amend({ services: { sql: { pooler: 'transaction' } } })]
-  const group = groups.find(({ service }) => service === algorithm.scales)
-  if (group?.definition.replicas === undefined || isQuorum(setup)) return
-  const services = { [group.service]: { replication: 'asynchronous' } }
+  const { nodeName, fields } = replicationOf(setup) ?? {}
+  if (nodeName === undefined || fields === undefined) return
   const lag = { at: 0, forMs: all.at + RACE_MS }
-  const replicated = amend({ services, ...(!hasOwnReplicas(algorithm) && { servers: 2 }) })
-  const { nodeName } = group.definition
+  const replicated = amend(fields)
   yield ['promotion', 'failover', replicated, inject(laggingFailover(nodeName, lag, all.at))]
   // A lock that waits for its replicas survives that, but not a leader that only seems dead, and goes on for its clients.
   const clients = [`client-${scene.scripts.length + 1}`]

@@ -1,8 +1,10 @@
 /** The contract of a move, and the edits of a scene that moves consist of. */
 
 import type { AnyFaultPlan } from '#sim'
-import type { LockSetup, MeasuredLock } from '../../../engine/plan/lock-setup.ts'
+import type { LockSetup, MeasuredLock, ServerGroup } from '../../../engine/plan/lock-setup.ts'
+import { ownOptionsOf } from '../../../engine/plan/lock-setup.ts'
 import type { ScriptTurn } from '../../../engine/plan/plan.ts'
+import type { StatedOptions } from '../../../engine/plan/service-options.ts'
 import type { Scene, SceneTimes } from '../scene.ts'
 import type { FixedRun } from '../search/fixed-run.ts'
 import type { AttemptSite, HoldSite, Sites } from '../search/sites.ts'
@@ -33,6 +35,8 @@ export interface SearchedLock {
   readonly setup: LockSetup
   readonly measured: MeasuredLock
   readonly times: SceneTimes
+  /** What the user has stated about its servers. */
+  readonly stated?: StatedOptions
 }
 
 /** The run whose sites get the moves. */
@@ -40,6 +44,16 @@ export interface ParentRun extends SearchedLock {
   readonly scene: Scene
   readonly sites: Sites
 }
+
+/** The options with which these servers start in its runs. */
+export const optionsOf = ({ setup, stated }: SearchedLock, group: ServerGroup) => ({
+  ...ownOptionsOf(setup, group),
+  ...stated,
+})
+
+/** The errors with which these servers can refuse a request while they are healthy. */
+export const errorsOf = (lock: SearchedLock, group: ServerGroup): readonly string[] =>
+  group.definition.refusals?.(optionsOf(lock, group)) ?? []
 
 export const moveOf = (name: string, cost: number, ...edits: readonly SceneEdit[]): Move => ({
   name,

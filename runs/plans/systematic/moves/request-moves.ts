@@ -14,6 +14,7 @@ import {
   beyondLease,
   changeJob,
   endWorkAt,
+  errorsOf,
   followWith,
   inject,
   leaf,
@@ -177,53 +178,74 @@ function* faultMoves(site: RequestSite, parent: ParentRun): Generator<Move> {
   }
 }
 
-/** The errors with which a healthy server can refuse this request of real code. */
-const errorsFor = ({ sent: [request], attempt }: RequestSite): readonly string[] => {
-  const { shape } = request
-  if (!shape.startsWith('query ')) {
-    if (isRead(request)) return ['LOADING']
-    return shape.startsWith('evalsha ') ? ['MISCONF', 'NOSCRIPT'] : ['MISCONF']
-  }
+const redisErrors = ({ sent: [request] }: RequestSite): readonly string[] => {
+  if (isRead(request)) return ['LOADING']
+  return request.shape.startsWith('evalsha ') ? ['MISCONF', 'NOSCRIPT'] : ['MISCONF']
+}
+
+const sqlErrors = ({ sent: [{ shape }], attempt }: RequestSite): readonly string[] => {
+  const statement = shape.replace(/^query \s*/, '')
   // These never wait, so no timeout cancels them.
-  if (/^query \s*(?:begin|start|rollback|set)\b|advisory_unlock/i.test(shape)) return []
+  if (/^(?:begin|start|rollback|set|autocommit)\b|advisory.unlock/i.test(statement)) return []
   const hasSnapshot = attempt.requests.some(({ sent }) =>
-    sent.some((one) => /serializable|repeatable read/i.test(one.shape)),
+    sent.some((one) =>
+      /serializable|repeatable read/i.test(`${one.shape} ${Object(one.body).isolation}`),
+    ),
   )
   return [
-    ...(/^query \s*(?:commit|end)\b/i.test(shape) ? [] : ['57014']),
+    ...(/^(?:commit|end)\b/i.test(statement) ? [] : ['57014']),
     ...(hasSnapshot ? ['40001'] : []),
   ]
 }
 
-/** The mildest way in which a request can fail: an error if its code can get one, or else a loss. */
-const failure = (site: RequestSite, { setup }: ParentRun, laterMs = 0): SceneEdit => {
-  const error = isRealCode(setup.algorithm) ? errorsFor(site)[0] : undefined
-  return inject(
-    error === undefined
-      ? AIMED.lost(aimAt(site, UNSENT + laterMs))
-      : refusedWith(error, aimAt(site, UNDER_WAY + laterMs)),
-  )
+/** The errors with which a healthy server can refuse this request. A user's service may give any of its own. */
+const errorsFor = (site: RequestSite, parent: ParentRun): readonly string[] => {
+  // In a failover, the servers have other names.
+  const nodeName = site.sent[0].to.replace(/-\d+$/, '')
+  const group = parent.setup.groups.find(({ definition }) => definition.nodeName === nodeName)
+  const possible = group === undefined ? [] : errorsOf(parent, group)
+  if (possible.length === 0) return []
+  if (group?.service === 'redis') return redisErrors(site)
+  return group?.service === 'sql' ? sqlErrors(site) : possible
+}
+
+/** A way in which a request fails, so much later than at its site. */
+type Failure = (laterMs?: number) => SceneEdit
+
+/** The mildest ways in which a request can fail. The libraries of real code hide a lost request by sending it again, so an error takes its place. */
+const failuresOf = (site: RequestSite, parent: ParentRun): readonly Failure[] => {
+  const lost: Failure = (laterMs = 0) => inject(AIMED.lost(aimAt(site, UNSENT + laterMs)))
+  const [error] = errorsFor(site, parent)
+  if (error === undefined) return [lost]
+  const refused: Failure = (laterMs = 0) =>
+    inject(refusedWith(error, aimAt(site, UNDER_WAY + laterMs)))
+  return isRealCode(parent.setup.algorithm) ? [refused] : [lost, refused]
 }
 
 /** As many as code usually tolerates before it gives up. */
 const REPEATED_FAILURES = 5
 
 /** The client gets over a failed request before any rival asks, and then has to keep the lock. */
-function* recoveries(site: RequestSite, parent: ParentRun): Generator<Move> {
+const recovery = (site: RequestSite, parent: ParentRun, failure: Failure): Move | undefined => {
   const { attempt, atMs, phase } = site
   const { leaseMs, shortMs, fullMs } = parent.times
   const rivalAt = (ms: number) => arrive({ atMs: atMs + ms, workMs: shortMs })
   if (phase === 'acquire') {
     const long = changeJob(attempt, { workMs: fullMs })
-    yield moveOf('recovers', 4, long, rivalAt(0.9 * fullMs), failure(site, parent))
-  } else if (phase === 'renewal') {
-    // A lease lies between two failures, so each of them alone is harmless.
-    const failures = Array.from({ length: REPEATED_FAILURES }, (_, index) =>
-      failure(site, parent, index * leaseMs),
-    )
-    const overMs = (REPEATED_FAILURES + 0.5) * leaseMs
-    const long = endWorkAt(attempt as HoldSite, atMs + overMs + leaseMs / 4)
-    yield leaf(moveOf('recovers', 8, long, rivalAt(overMs), ...failures))
+    return moveOf('recovers', 4, long, rivalAt(0.9 * fullMs), failure())
+  }
+  if (phase !== 'renewal') return undefined
+  // A lease lies between two failures, so each of them alone is harmless.
+  const failures = Array.from({ length: REPEATED_FAILURES }, (_, index) => failure(index * leaseMs))
+  const overMs = (REPEATED_FAILURES + 0.5) * leaseMs
+  const long = endWorkAt(attempt as HoldSite, atMs + overMs + leaseMs / 4)
+  return leaf(moveOf('recovers', 8, long, rivalAt(overMs), ...failures))
+}
+
+function* recoveries(site: RequestSite, parent: ParentRun): Generator<Move> {
+  for (const [variant, failure] of failuresOf(site, parent).entries()) {
+    const move = recovery(site, parent, failure)
+    if (move !== undefined) yield { ...move, variant }
   }
 }
 
@@ -309,7 +331,7 @@ export function* requestMoves(site: RequestSite, parent: ParentRun): Generator<M
       seeks: 'stuck',
     })
   }
-  for (const error of isRealCode(parent.setup.algorithm) ? errorsFor(site) : []) {
+  for (const error of errorsFor(site, parent)) {
     const refusal = inject(refusedWith(error, aimAt(site, UNDER_WAY)))
     yield { ...moveOf('refused', 1, ...sufferers(site, parent, 0), refusal), variant: error }
   }

@@ -1,12 +1,11 @@
 /** The systematic runs of an operation: one job meets a trouble at a request, and others overtake it. */
 
 import type { ObservedJob, ObservedRequest, Operation } from '#algorithms'
-import { STEADY_NETWORK } from '../../../engine/runner/measure-lock.ts'
 import { groupsOf } from '../../../engine/plan/lock-setup.ts'
 import type { Plan, ScenarioPlan, ScriptTurn } from '../../../engine/plan/plan.ts'
 import type { StatedOptions } from '../../../engine/plan/service-options.ts'
 import { shapeOfText } from '../../../engine/requests/job-requests.ts'
-import { trialPlan } from '../../../engine/runner/trial.ts'
+import { STEADY_NETWORK, trialPlan } from '../../../engine/runner/trial.ts'
 import { onStatedServers } from '../../scenarios/stated-servers.ts'
 import type { TroublePlan } from '../../../engine/workloads/operation/job-troubles.ts'
 import {

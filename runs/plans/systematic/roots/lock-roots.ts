@@ -1,14 +1,18 @@
 /** The roots of a lock, a wrapper, a leader or a semaphore. */
 
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
+import type { LockSetup } from '../../../engine/plan/lock-setup.ts'
+import { isReplicated } from '../../../engine/plan/lock-setup.ts'
 import type { TracedRun } from '../../../engine/requests/traced-requests.ts'
 import { AIMED } from '../../../engine/workloads/aimed-faults.ts'
+import type { SeenAlone } from '../measure-profile.ts'
 import { MANY_HOLDS } from '../moves/move.ts'
 import type { SearchedLock } from '../moves/move.ts'
 import { FAULT_MOVES } from '../moves/request-moves.ts'
 import { FIRST } from '../scene.ts'
 import { permitRoots } from './permit-roots.ts'
 import { splitVotes } from './quorum-roots.ts'
+import { readerRoots } from './reader-roots.ts'
 import type { SearchRoot } from './root.ts'
 
 /** PostgreSQL accepts 100 connections by default. */
@@ -36,7 +40,18 @@ const crowd = (lock: SearchedLock, [length = 0, ...larger]: readonly number[]): 
       : undefined,
 })
 
-export function* lockRoots(lock: SearchedLock, voters: readonly string[]): Generator<SearchRoot> {
+/** The replicas of a SQL server to which a model sends requests. Real code names them. */
+const askedReplicas = (setup: LockSetup, asked: readonly string[]): readonly string[] =>
+  setup.groups.flatMap((group) =>
+    group.service === 'sql' && isReplicated(setup, group)
+      ? group.nodes.slice(1).filter((node) => asked.includes(node))
+      : [],
+  )
+
+export function* lockRoots(
+  lock: SearchedLock,
+  { voters, asked, sharing }: SeenAlone,
+): Generator<SearchRoot> {
   const { leaseMs, readyMs: atMs, heldMs, shortMs, usualMs, fullMs, lasts } = lock.times
   const { sharesProcess, realCode } = lock.setup.algorithm
   const transaction = realCode?.hooks.transaction
@@ -94,11 +109,12 @@ export function* lockRoots(lock: SearchedLock, voters: readonly string[]): Gener
     focus: 1,
     first: { acquire: ['race', 'stall', 'crash', 'pause'], hold: ['long', 'tie'] },
   }
-  const { readReplicas: servers = [] } = lock.setup.algorithm.realCode?.observed ?? {}
+  const servers = realCode?.observed.readReplicas ?? askedReplicas(lock.setup, asked)
   const lagging = AIMED.lag({ client: FIRST, servers, at: 0, forMs: heldMs + 2 * RACE_MS })
   for (const scene of lagging.length > 0 ? [waiting, atOnce] : [])
     yield { name: 'lag', scene: { ...scene, faults: lagging }, first: {} }
   yield* splitVotes(lock, voters)
+  yield* readerRoots(lock, sharing)
   if (sharesProcess !== true) return
 
   const [name, isShared] = ['one process', true]
@@ -115,5 +131,5 @@ export function* lockRoots(lock: SearchedLock, voters: readonly string[]): Gener
     focus: 1,
     first: { acquire: ['gives-up'], hold: ['long'] },
   }
-  if (realCode !== undefined) yield crowd(lock, CROWDS)
+  yield crowd(lock, CROWDS)
 }

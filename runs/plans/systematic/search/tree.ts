@@ -97,11 +97,11 @@ export class SearchTree {
     this.examiner = examiner
   }
 
-  /** Runs the roots, and offers their children and the timelines. */
-  plant(timelines: readonly FixedRun[]): void {
+  /** Runs the roots, and offers their children and these further runs, which have none. */
+  plant(further: readonly FixedRun[]): void {
     const { examiner, firstLevel } = this
     for (const root of this.search.roots) this.playRoot(root)
-    for (const run of timelines.filter(({ plan }) => examiner.allows(plan))) {
+    for (const run of further.filter(({ plan }) => examiner.allows(plan))) {
       const play = (): void => void examiner.play({ ...run, isLeaf: true }, 'facts')
       firstLevel.push({
         order: ORDER.timeline,

@@ -2,7 +2,6 @@
 
 import type { AnswerNotes, ObservedWork, ReplyWatch } from '#algorithms'
 import type { Machine, Origin, ServerView, ServiceViews, TraceEvent } from '#sim'
-import type { Hint } from '../../../engine/endings/hints.ts'
 import type { ClientLibraries } from '../../node/patches/library-patch.ts'
 import type { StoredGrant } from '../forms/queue-grants.ts'
 import type { Declared } from '../module-exports.ts'
@@ -77,9 +76,7 @@ export interface Backend {
   /** For how many replicas the requests of a run have waited. */
   replicasAwaitedIn?(events: readonly TraceEvent[]): number
   readonly libraries: ClientLibraries
-  readonly advice?: Omit<AnswerNotes, 'errorHints' | 'warnings' | 'replyHints'> & {
-    readonly replyHints: readonly (readonly [reply: RegExp, hint: Hint])[]
-  }
+  readonly advice?: Omit<AnswerNotes, 'errorHints' | 'warnings'>
   providerAt?(endpoints: readonly string[]): AnswerNotes['provider']
   /** Hints for errors that end a process. One with a package is only for code that uses it. */
   readonly errorHints?: readonly (readonly [error: RegExp, hint: string, onlyWith?: string])[]

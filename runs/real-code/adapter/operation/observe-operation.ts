@@ -4,7 +4,6 @@ import type { ObservedOperation, Operation } from '#algorithms'
 import { countOf } from '#checkers'
 import { listOf, SimulationError } from '#sim'
 import type { FactEvent, TraceEvent } from '#sim'
-import { STEADY_NETWORK } from '../../../engine/runner/measure-lock.ts'
 import { spokenDuration } from '../../../engine/plan/fault-words.ts'
 import { INVARIANT_NODE } from '../../../engine/plan/lock-setup.ts'
 import type { ScenarioPlan, ScriptTurn } from '../../../engine/plan/plan.ts'
@@ -12,7 +11,7 @@ import { jobErrorNotes, JobErrors } from '../../../engine/requests/job-errors.ts
 import { jobsIn, onlyReads, shapeOfText } from '../../../engine/requests/job-requests.ts'
 import type { JobOfRun } from '../../../engine/requests/job-requests.ts'
 import { Runner } from '../../../engine/runner/runner.ts'
-import { runTrial } from '../../../engine/runner/trial.ts'
+import { runTrial, STEADY_NETWORK } from '../../../engine/runner/trial.ts'
 import {
   LONGEST_LEASE_MS,
   LONGEST_TIMEOUT_MS,

@@ -1,7 +1,6 @@
 /** PostgreSQL for real code: all endpoints are one database or its replicas, and the lock is an advisory lock, a locked table or a row. */
 
 import type { TraceEvent } from '#sim'
-import { HINTS } from '../../../../engine/endings/hints.ts'
 import { EPOCH_MS } from '../../../node/node-process.ts'
 import { POSTGRES_ATTRIBUTION } from '../../../node/patches/postgres-attribution.ts'
 import { POSTGRES_JS_ATTRIBUTION } from '../../../node/patches/postgres-js-attribution.ts'
@@ -91,8 +90,6 @@ export const postgresBackend: Backend = {
     statefulFiles: STATEFUL_FILE,
   },
   advice: {
-    replyHints: [[/25P02/, HINTS.rollBackFirst]],
-    mayHavePooler: true,
     waitsForEver: true,
   },
   errorHints: [

@@ -1,7 +1,6 @@
 /** Redis for real code: each endpoint is a server, and the lock is a key. */
 
 import type { TraceEvent } from '#sim'
-import { HINTS } from '../../../../engine/endings/hints.ts'
 import { EPOCH_MS } from '../../../node/node-process.ts'
 import { CLIENT_CLASSES } from '../../../node/patches/client-classes.ts'
 import { REDIS_ATTRIBUTION } from '../../../node/patches/redis-attribution.ts'
@@ -62,12 +61,7 @@ export const redisBackend: Backend = {
     stateless:
       /^(?:(?:io)?redis|@(?:io)?redis\/.*|@upstash\/redis|redis-(?:parser|errors|semaphore)|denque|cluster-key-slot|debug)$/,
   },
-  advice: {
-    replyHints: [
-      [/NOSCRIPT/, HINTS.reloadScript],
-      [/Function not found/, HINTS.reloadLibrary],
-    ],
-  },
+  advice: {},
   errorHints: [
     [
       /Socket closed unexpectedly|(?:read|write) E[A-Z]+/,
