@@ -252,7 +252,7 @@ const checkOwnership = (
  * - a job of the lock, such as a sweeper, that removes such grants: this is how the lock expires.
  *
  * A request that gives more time to the lease of another client is a violation too, such as a PEXPIRE that does not compare the owner.
- * A client may renew a lease that it shares with others, and those of the other clients of its process.
+ * A client may renew a lease that it shares with others, and those of the other clients of its process. A reader may renew those of other readers.
  *
  * Real code does not say who holds its lock, so there the grant must belong to a client that relies on it, and its lease must not be over.
  *

@@ -138,7 +138,8 @@ export const message = defineFault<Plan>({
   schema,
   holdsUp: ({ action, byMs = MESSAGE_DELAY_MS, forMs, count = 1 }) => ({
     what: 'messages',
-    overAfterMs: action === 'lose' ? 0 : byMs,
+    // A run does not state when the last of several messages was lost.
+    ...(action !== 'lose' ? { overAfterMs: byMs } : count === 1 && { overAfterMs: 0 }),
     lingersMs: byMs,
     isMomentary: forMs === undefined && count === 1,
   }),

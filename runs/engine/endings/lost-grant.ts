@@ -198,8 +198,13 @@ const endsByJump = (
 }
 
 /** A lock that outlasts errors has no reason to give up after one lost message. It takes its own renewal for that of another client. */
-const misleads = ({ measured }: FailedRun, { fault }: Hindered): boolean =>
-  measured.triesToTheEnd === true && fault.kind === 'message' && fault.action === 'lose'
+const isMisled = (run: FailedRun, hold: HoldRecord): boolean => {
+  if (run.measured.triesToTheEnd !== true) return false
+  const { client, grantedMs = 0, toldMs = Infinity } = finalRecordOf(run.facts, hold)
+  const [first, ...more] = hindrancesOf(run, client, grantedMs, toldMs)
+  const isOneMessage = first?.isMomentary === true && more.length === 0
+  return isOneMessage && first.fault.kind === 'message' && first.fault.action === 'lose'
+}
 
 const excuseOfExpiry = (run: FailedRun, lost: LostGrant, atMs: number): WayName | undefined => {
   const { ttlMs: leaseMs, renews } = run.setup
@@ -208,10 +213,8 @@ const excuseOfExpiry = (run: FailedRun, lost: LostGrant, atMs: number): WayName 
   const hindered = hindrancesOfLease(run, lost)
   if (!renews && hindered.length > 0) return lateBy(hindered)
   // A lock may give up at the first error if it warns its holder before the lease ends.
-  const isTold = isToldBy(run, hold, atMs)
-  const lasting = hindered.filter(
-    (one) => (isTold && !misleads(run, one)) || atMs - one.toMs < TIME_TO_RENEW * leaseMs,
-  )
+  const mayGiveUp = isToldBy(run, hold, atMs) && !isMisled(run, hold)
+  const lasting = hindered.filter(({ toMs }) => mayGiveUp || atMs - toMs < TIME_TO_RENEW * leaseMs)
   const how = HINDRANCES.find((name) => lasting.some((one) => one.how === name))
   if (how !== undefined) return how
   if (hasWrongClock(run, usedMs)) return 'clock'

@@ -34,7 +34,9 @@ const wordsOf = (body: unknown): readonly unknown[] => {
     const shown: readonly unknown[] = keys.length > KEYS_MAX ? [keys[0], '…'] : keys
     return [op.toUpperCase(), script, keys.length, ...shown, ...args]
   }
-  const [, ...rest] = requestText(body).split(' ')
+  // The options of SET come last, wherever the request has them.
+  const ordered = op === 'set' ? { op, key: '', value: '', ...(body as object) } : body
+  const [, ...rest] = requestText(ordered).split(' ')
   const words =
     op === 'set'
       ? rest.map((word) => OPTIONS.get(word) ?? word)

@@ -6,13 +6,13 @@ import { faults as faultKinds, RESEND_MAX_MS } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
-import { RACE_MS } from '../../engine/endings/hindrances.ts'
+import { isDelay, RACE_MS } from '../../engine/endings/hindrances.ts'
 import { demandsHandOver } from '../../engine/endings/kept-grant.ts'
 import { endingBy } from '../../engine/endings/limit-ways.ts'
 import type { WayName } from '../../engine/endings/limit-ways.ts'
 import { hasOnlyClientOffsets } from '../../engine/endings/rules/server-clock.ts'
 import { omitted } from '../../engine/plan/defaults.ts'
-import { isClient } from '../../engine/plan/lock-setup.ts'
+import { hasOwnService, isClient } from '../../engine/plan/lock-setup.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
@@ -61,15 +61,27 @@ const needsLongOutage = (algorithm: AnyAlgorithm, plan: Plan, fails: Fails): boo
 
 const hitsClient = (fault: AnyFaultPlan): boolean => 'node' in fault && isClient(fault.node)
 
-/** The limit that a reduced plan still needs, by its parts alone. */
-const limitIn = (runner: Runner, plan: Plan, { rule }: Ending): WayName | undefined => {
+/**
+ * A promotion may lose a grant, or leave clients with the old leader. If the user has written the servers, that does not
+ * excuse a state which their invariant forbids, or a lock that no longer expires.
+ */
+const isOwnPromotionAtFault = (target: CheckTarget, plan: Plan, { way }: Ending): boolean => {
+  if (!hasOwnService(lockSetupWith(target.runner.algorithm, plan.parameters))) return false
+  if (way !== 'outlives-lease') return way === 'breaks-invariant'
+  const faults = plan.faults.filter((fault) => !hitsClient(fault))
+  return observe(target, { ...plan, faults }).verdict === 'held'
+}
+
+/** The limit that a reduced plan still needs. */
+const limitIn = (target: CheckTarget, plan: Plan, ending: Ending): WayName | undefined => {
+  const [{ runner }, { rule }] = [target, ending]
   const kinds = plan.faults.map(({ kind }) => kind)
   if (kinds.includes('evict')) return 'evicted'
   const mayIgnoreClocks =
     (rule === 'server-clock' || rule === 'tokens-grow') && hasOnlyClientOffsets(plan)
   if (!mayIgnoreClocks && (Object.keys(plan.clocks).length > 0 || kinds.includes('clock')))
     return 'clock'
-  if (kinds.includes('failover')) return 'failover'
+  if (kinds.includes('failover') && !isOwnPromotionAtFault(target, plan, ending)) return 'failover'
   if (plan.services['sql']?.['pooler'] !== undefined)
     return poolerRefusalIn(runner, plan) ? 'pooler-refuses' : 'pooler'
   const usual = durableOptions(runner.algorithm, plan)
@@ -129,17 +141,30 @@ const withNoticedCrashes = (plan: Plan): Plan => ({
   faults: plan.faults.map((one) => (one.kind === 'crash' ? omitted(one, 'silent') : one)),
 })
 
+const withLongerWait = (plan: Plan, moreMs: number): Plan => ({
+  ...plan,
+  progressWithinMs: plan.progressWithinMs + moreMs,
+  horizonMs: plan.horizonMs + moreMs,
+})
+
 /** Whether real code waits for a free lock only until TCP repeats a request to a server that had lost power. */
 const needsTcpBackoff = (target: CheckTarget, plan: Plan, { way }: Ending, fails: Fails): boolean =>
   isRealCode(target.runner.algorithm) &&
   way === 'nobody-gets-it' &&
   plan.faults.some((one) => one.kind === 'crash' && one.silent === true && isServerCrash(one)) &&
   !fails(withNoticedCrashes(plan)) &&
-  observe(target, {
-    ...plan,
-    progressWithinMs: plan.progressWithinMs + RESEND_MAX_MS,
-    horizonMs: plan.horizonMs + RESEND_MAX_MS,
-  }).verdict === 'held'
+  observe(target, withLongerWait(plan, RESEND_MAX_MS)).verdict === 'held'
+
+/** A client may need one attempt to notice each dead connection. How long it waits before the next one is up to its caller. */
+const needsSlowRetries = (target: CheckTarget, plan: Plan, { way, breach }: Ending): boolean => {
+  if (way !== 'nobody-gets-it' || breach?.atMs === undefined) return false
+  const setup = lockSetupWith(target.runner.algorithm, plan.parameters, plan.servers)
+  const measured = measureLock(target.runner, plan.parameters)
+  if (plan.faults.every(isDelay) || demandsHandOver({ setup, measured, plan })) return false
+  // With its jitter, a retry comes after at most twice `retryMs`.
+  const moreMs = setup.servers.length * 2 * plan.workload.retryMs
+  return observe(target, withLongerWait(plan, moreMs)).verdict === 'held'
+}
 
 /** Whether a plan fails only because a fault makes commits wait for a standby. */
 const needsSlowStandby = (runner: Runner, plan: Plan, fails: Fails): boolean => {
@@ -186,7 +211,7 @@ const confirmed = (
     target.guarantee,
   )
   const limit = (way: WayName): Diagnosis => ({ ending: endingBy(own ?? way), plan, looksLike })
-  const needed = limitIn(runner, plan, looksLike)
+  const needed = limitIn(target, plan, looksLike)
   // No data were lost: the new leader would grant the lock, if anybody asked it.
   if (needed === 'failover' && looksLike.name === 'nobody-gets-it')
     return limit('waits-for-old-leader')
@@ -212,6 +237,7 @@ const confirmed = (
   const ofWait = limitOfWait(target, plan, looksLike, fails)
   if (ofWait !== undefined) return limit(ofWait)
   if (needsTcpBackoff(target, plan, looksLike, fails)) return limit('tcp-backoff')
+  if (needsSlowRetries(target, plan, looksLike)) return limit('slow-takeover')
   return { ending: observe(target, plan).ending ?? looksLike, plan, looksLike }
 }
 

@@ -17,7 +17,7 @@ import type { Style } from './style.ts'
 interface JudgedGuarantee {
   readonly guarantee: string
   readonly verdict: VerdictName
-  /** Why it is untested or inconclusive, if that is known. */
+  /** Why it is untested or inconclusive, or what the invariant of a model has said, if that is known. */
   readonly why?: string | undefined
   /** For a violation: what to say instead of whether the lock claims it. */
   readonly excuse?: string | undefined
@@ -94,6 +94,8 @@ const whatHappened = (input: MainVerdictsInput, name: string, worst: JudgedGuara
   const { guarantee, verdict, why } = worst
   const checker = checkers.find((one) => one.guarantee === guarantee)
   if (verdict === 'violated') {
+    if (name === 'invariant' && lock.kind === 'lock')
+      return why ?? 'it was false after a step of a server'
     const isSafe =
       guarantee === 'exclusion/belief' &&
       verdicts.some((one) => one.guarantee === 'exclusion/effect' && one.verdict === 'held')

@@ -155,7 +155,7 @@ export const verdictRowsOfRun = ({ setup, algorithm, verdicts, answer, asked }: 
     verdicts: verdicts.map(({ guarantee, verdict, evidence }) => ({
       guarantee,
       verdict,
-      why: reasonIn(evidence),
+      why: guarantee === 'invariant' && verdict === 'violated' ? evidence : reasonIn(evidence),
       isLimited: answer.isSavedByFencing === true,
     })),
     broken: answer.broken,

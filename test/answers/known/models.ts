@@ -3,6 +3,7 @@
 import type { Truth } from './truth.ts'
 
 const OF_SESSION = { limits: 'late cut-off forgets', may: 'clock' }
+const OF_KEY = { limits: 'late cut-off forgets failover', may: 'clock' }
 
 const ROWS: readonly Truth[] = [
   { lock: 'consul-leader.mjs#leadsOn', rule: 'is-told', shows: /me\.lost.* reportsLoss: false/ },
@@ -19,6 +20,14 @@ const ROWS: readonly Truth[] = [
   },
   { lock: 'consul-leader.mjs#declaredSilent', ...OF_SESSION, shows: /loss reported +not offered/ },
   { lock: 'consul-renewal.mjs', rule: 'hold-lasts' },
+  { lock: 'counted-failures.mjs#ignoresRefusal', rule: 'is-told' },
+  { lock: 'counted-failures.mjs#correct', ...OF_KEY },
+  { lock: 'hazelcast-backup.mjs#published', rule: 'keeps-invariant' },
+  {
+    lock: 'hazelcast-backup.mjs#repaired',
+    limits: 'late long-work',
+    may: 'failover forgets clock',
+  },
   {
     lock: 'paxos-lease.mjs#waits',
     limits: 'late long-work',
@@ -43,6 +52,8 @@ const ROWS: readonly Truth[] = [
     rule: 'one-holder',
     shows: /If readers are meant to hold it together/,
   },
+  { lock: 'redisson-read-write.mjs#published', rule: 'hold-lasts' },
+  { lock: 'redisson-read-write.mjs#repaired', ...OF_KEY },
   { lock: 'zk-read-write', limits: 'late cut-off', may: 'forgets clock' },
 ]
 

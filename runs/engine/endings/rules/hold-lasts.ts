@@ -6,7 +6,7 @@ import type { FailedRun, Revoked } from '../failed-run.ts'
 import { callsWork } from '../failed-run.ts'
 import { HINTS, UNTESTED_HINTS } from '../hints.ts'
 import type { Hint } from '../hints.ts'
-import { followsSignal, hindrancesOfLease, isUnlockRepeated } from '../lost-grant.ts'
+import { followsSignal, hindrancesOfLease, isUnlockRepeated, leaseWords } from '../lost-grant.ts'
 import type { LostGrant } from '../lost-grant.ts'
 import { ownRequests } from './rule.ts'
 import type { Broken, Rule } from './rule.ts'
@@ -17,6 +17,9 @@ const NOT_RENEWING = {
   inModule: 'renews: false',
   inModel: 'holdMaxMs: () => <its lease>',
 }
+
+/** If a grant ends within this share of its lease, no renewal was due yet, so it is no repair. */
+const EARLY = 1 / 3
 
 type Loss = Pick<Broken, 'name' | 'way' | 'text' | 'hint' | 'declaration'>
 
@@ -56,6 +59,18 @@ const expired = (run: FailedRun, lost: LostGrant, after: string | undefined): Lo
       hint: HINTS.renewAfterError,
     }
   }
+  const { renewedMs = grantedMs, revoked } = lost.hold
+  const ageMs = (revoked?.atMs ?? Infinity) - grantedMs
+  if (
+    run.measured.carrier === 'lease' &&
+    renewedMs === grantedMs &&
+    ageMs < EARLY * run.setup.ttlMs
+  )
+    return {
+      name: 'not-renewed',
+      way: 'expires-early',
+      text: `the lock of ${client} expires after ${roundedDuration(ageMs)}, long before ${leaseWords(run)} is over`,
+    }
   const isGuess = run.measured.renewal === 'tries'
   return {
     name: 'not-renewed',

@@ -20,6 +20,8 @@ export interface ClientState extends ClientProgress {
   tokens: number
   /** The hold that the client believes it has. */
   believes: string | undefined
+  /** For a read/write lock: whether it is a reader, by its last grant or else by the plan. */
+  isReader: boolean
   /** The origin of its current requests. */
   origin: Origin
   /** The reason of the loss that the client was told of. */
@@ -80,6 +82,9 @@ function* lose(member: ClientState, why: string): Process {
   yield* mark({ kind: 'lost', hold, why })
 }
 
+const readsIn = ({ workload }: Plan, client: string): boolean =>
+  workload.readers?.includes(numberOfNode(client)) === true
+
 /** The client as the lock's code sees it, from the start of its process to its end. */
 const clientOf = (shared: Shared, member: ClientState): Client<Needs, unknown> => {
   const { name, node } = member
@@ -90,7 +95,7 @@ const clientOf = (shared: Shared, member: ClientState): Client<Needs, unknown> =
       lock: LOCK,
       services: shared.services(node) as Client<Needs, unknown>['services'],
       session: undefined,
-      reads: shared.plan.workload.readers?.includes(numberOfNode(name)) === true,
+      reads: readsIn(shared.plan, name),
       job: {
         givesUp: false,
         isCalm: shared.plan.faults.length === 0,
@@ -120,6 +125,7 @@ export function* opened(shared: Shared, member: ClientState): Process<OpenClient
   const { algorithm, parameters } = shared
   member.believes = undefined
   member.lostWhy = undefined
+  member.isReader = shared.offersShared && readsIn(shared.plan, member.name)
   actFor(member, member.name, 'opening')
   const me: { -readonly [Field in keyof Client<Needs, unknown>]: Client<Needs, unknown>[Field] } =
     clientOf(shared, member)
@@ -171,7 +177,8 @@ export function* holdLock(
   shared.acquired(me)
   member.believes = hold
   watchValidity(shared.world, member, hold, held)
-  const granted = isSharedGrant(shared, held)
+  member.isReader = isSharedGrant(shared, held)
+  const granted = member.isReader
     ? { ...grantedFact(hold, held), shared: true }
     : grantedFact(hold, held)
   yield* mark(due ? { ...granted, dueMs: due.dueMs } : granted, actFor(member, hold, 'holding'))

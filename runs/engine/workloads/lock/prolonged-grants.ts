@@ -14,15 +14,18 @@ export const watchProlonged = (
   members: readonly ClientState[],
   holders: () => readonly Origin[],
 ): Required<Pick<Observer, 'handling' | 'prolonged'>> => {
-  const processOf = (client: string) => members.find(({ name }) => name === client)?.node.process
+  const memberOf = (client: string) => members.find(({ name }) => name === client)
 
-  /** The holds that a request must not renew. A job of the lock may renew for every client, and a timer for all clients of its process. */
+  /** The holds that a request must not renew. A job of the lock may renew for every client, a timer for all clients of its process, and a reader for other readers. */
   const strangersTo = (by: Origin): readonly Origin[] => {
     const all = holders()
     if (all.length === 0) return all
-    const process = processOf(by.client)
-    if (process === undefined) return []
-    return all.filter(({ client }) => processOf(client) !== process)
+    const sender = memberOf(by.client)
+    if (sender?.node.process === undefined) return []
+    return all.filter(({ client }) => {
+      const { node, isReader = false } = memberOf(client) ?? {}
+      return node?.process !== sender.node.process && !(isReader && sender.isReader)
+    })
   }
 
   const state = ({ node }: Server, { client, hold }: Origin, by: Origin): void =>

@@ -93,6 +93,7 @@ const makeMember = (world: World, node: Node, index: number, plan: Plan): Client
   const member: ClientState = Object.assign(newClient(node, index, plan), {
     tokens: 0,
     believes: undefined,
+    isReader: false,
     origin: outsideHolds(node.name),
     lostWhy: undefined,
     validity: {

@@ -1,0 +1,76 @@
+/** Single runs that are easily taken for a defect although the lock is correct, or for a known limitation although it is not. */
+
+import { describe, expect, it } from 'vitest'
+import type { GuaranteeName } from '#checkers'
+import { parsePlan } from '../../../runs/engine/plan/plan.ts'
+import { Runner } from '../../../runs/engine/runner/runner.ts'
+import { diagnose } from '../../../runs/explain/diagnosis/diagnose.ts'
+import { lockNamed } from '../answer-of.ts'
+
+const endingOf = async (name: string, guarantee: GuaranteeName, fields: object) => {
+  const lock = await lockNamed(name)
+  const plan = parsePlan({ format: 'locksim-plan/1', algorithm: lock.name, ...fields })
+  return diagnose({ runner: new Runner(lock), guarantee }, plan)?.ending
+}
+
+describe('a holder that is told in time', () => {
+  const lost = { kind: 'message', from: 'redis', to: 'client-1', action: 'lose' }
+
+  it.each([
+    ['three faults', [2_000, 4_000, 7_000].map((at) => ({ ...lost, at }))],
+    ['one fault', [{ ...lost, at: 2_000, count: 3 }]],
+  ])('may give up after it has lost three replies by %s', async (_title, faults) => {
+    const workload = { scripts: [[{ workMs: 30_000 }], [{ atMs: 100 }]] }
+    expect(
+      await endingOf('counted-failures.mjs#correct', 'exclusion/effect', { workload, faults }),
+    ).toMatchObject({ name: 'cut-off' })
+  })
+})
+
+it('a lock is not to blame if its caller waits long after each attempt on a dead connection', async () => {
+  const at = { node: 'client-1', event: 'read-returned' }
+  const ending = await endingOf('redisson-read-write.mjs#repaired', 'deadlock-freedom', {
+    workload: { retryMs: 27_000 },
+    faults: [{ kind: 'crash', node: 'redis', at, forMs: 0, silent: true }],
+    progressWithinMs: 90_000,
+  })
+  expect(ending).toMatchObject({ name: 'late', way: 'slow-takeover' })
+})
+
+describe('readers that share one lease', () => {
+  const lock = 'redisson-read-write.mjs#published'
+
+  it('may prolong it for each other', async () => {
+    const fields = { clients: 3, workload: { readers: [1, 2, 3] } }
+    expect(await endingOf(lock, 'ownership', fields)).toBeUndefined()
+  })
+
+  it('get no advice to renew it if another reader has shortened it', async () => {
+    const scripts = [[{ workMs: 30_000 }], [{ atMs: 60, workMs: 1_000 }], [{ atMs: 100 }]]
+    const ending = await endingOf(lock, 'exclusion/effect', {
+      clients: 3,
+      workload: { readers: [1, 2], scripts },
+      faults: [{ kind: 'crash', node: 'client-2', at: 100 }],
+    })
+    expect(ending?.breach?.text).toMatch(/after 6\.1 s, long before its lease of 30 s is over/)
+    expect(ending?.breach?.hint).toBeUndefined()
+  })
+})
+
+describe('the promotion of a server that the user has written', () => {
+  const workload = { startMs: [0, 1_000], workMs: 2_000 }
+  const faults = [
+    { kind: 'crash', node: 'client-1', at: 500 },
+    { kind: 'crash', node: 'member-1', at: 2_000 },
+    { kind: 'failover', to: 'member-2', at: 2_500 },
+  ]
+
+  it.each([
+    ['invariant', 'breaks-invariant'],
+    ['deadlock-freedom', 'never-expires'],
+  ] as const)('does not excuse a violation of %s, which is %s', async (guarantee, name) => {
+    expect(
+      await endingOf('hazelcast-backup.mjs#published', guarantee, { workload, faults }),
+    ).toMatchObject({ name })
+  })
+})
