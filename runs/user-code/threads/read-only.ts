@@ -33,25 +33,21 @@ function* eachReadOnly(values: Iterable<unknown>): Generator {
 const isChanging = (owner: object, key: string | symbol): boolean =>
   (Array.isArray(owner) || owner instanceof Map || owner instanceof Set) && CHANGES.includes(key)
 
-/** Wraps a method so that it works on the original object and returns only read-only values. */
+/** Wraps a method so that it changes nothing, and returns the servers' data only as read-only values. */
 const method = (owner: object, key: string | symbol, found: object): unknown =>
   new Proxy(found as () => unknown, {
     apply(target, self, given: unknown[]) {
       if (isChanging(owner, key)) refuse(`.${String(key)}()`)
-      // Methods of arrays work on the proxy, those of maps need the map itself.
-      const real = Array.isArray(owner) ? (self as object) : owner
-      const answer = Reflect.apply(
-        target,
-        real,
-        given.map((value) => wrapCallback(owner, value)),
-      ) as unknown
+      // A method of an array works on the proxy, so it gets read-only entries, and a copy that it makes may be changed.
+      if (Array.isArray(owner)) return Reflect.apply(target, self, given) as unknown
+      const answer = Reflect.apply(target, owner, given.map(wrapCallback)) as unknown
       return isObject(answer) && isIterator(answer) ? eachReadOnly(answer) : readOnly(answer)
     },
   })
 
 /** Also makes the arguments of callbacks read-only, as in `forEach` of a map. */
-const wrapCallback = (owner: object, value: unknown): unknown => {
-  if (typeof value === 'function' && !Array.isArray(owner)) {
+const wrapCallback = (value: unknown): unknown => {
+  if (typeof value === 'function') {
     return (...handed: unknown[]): unknown =>
       (value as (...given: unknown[]) => unknown)(...handed.map((one) => readOnly(one)))
   }
