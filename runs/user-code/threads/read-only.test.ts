@@ -20,7 +20,9 @@ const byNumber = (one: Entry, other: Entry): number => one.number - other.number
 describe('a read-only list', () => {
   it('has copies that may be sorted', () => {
     expect(resultOf((all) => all.filter(Boolean).sort(byNumber)[0]?.number)).toBe(1)
-    expect(resultOf((all) => all.map(({ number }) => number).sort())).toEqual([1, 2])
+    expect(
+      resultOf((all) => all.map(({ number }) => number).sort((one, other) => one - other)),
+    ).toEqual([1, 2])
   })
 
   it('finds its own entries', () => {
