@@ -1,19 +1,22 @@
 /** Single runs that are easily taken for a defect although the lock is correct, or for a known limitation although it is not. */
 
 import { describe, expect, it } from 'vitest'
+import type { AnyLock } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
+import { sleep } from '#sim'
+import { changedLock } from '../../../runs/engine/plan/changed-lock.ts'
 import { parsePlan } from '../../../runs/engine/plan/plan.ts'
 import { Runner } from '../../../runs/engine/runner/runner.ts'
 import { diagnose } from '../../../runs/explain/diagnosis/diagnose.ts'
 import { lockNamed } from '../answer-of.ts'
 
-const endingOf = async (name: string, guarantee: GuaranteeName, fields: object) => {
-  const lock = await lockNamed(name)
+const endingOf = async (named: string | AnyLock, guarantee: GuaranteeName, fields: object) => {
+  const lock = typeof named === 'string' ? await lockNamed(named) : named
   const plan = parsePlan({ format: 'locksim-plan/1', algorithm: lock.name, ...fields })
   return diagnose({ runner: new Runner(lock), guarantee }, plan)?.ending
 }
 
-describe('a holder that is told in time', () => {
+describe('a holder that stops before its lease expires', () => {
   const lost = { kind: 'message', from: 'redis', to: 'client-1', action: 'lose' }
 
   it.each([
@@ -73,4 +76,23 @@ describe('the promotion of a server that the user has written', () => {
       await endingOf('hazelcast-backup.mjs#published', guarantee, { workload, faults }),
     ).toMatchObject({ name })
   })
+})
+
+it('an acquire that keeps its grant for long and then gives it back has left nothing behind', async () => {
+  const base = (await lockNamed('zk-read-write')) as AnyLock
+  const lock = changedLock(base, {
+    *acquire(me, parameters) {
+      const held = yield* base.acquire(me, parameters)
+      if (me.name !== 'client-1' || held === undefined) return held
+      yield* sleep(100_000)
+      yield* base.release(me, held, parameters)
+      return undefined
+    },
+  })
+  const ending = await endingOf(lock, 'deadlock-freedom', {
+    workload: { startMs: [0, 1_000] },
+    progressWithinMs: 90_000,
+  })
+  expect(ending?.breach?.text).toMatch(/but its acquire keeps waiting, and then fails/)
+  expect(ending?.breach?.hint).toBeUndefined()
 })

@@ -1,15 +1,16 @@
 /** leaves-nothing: nothing takes, keeps or renews the lock for a caller that has left, though after a fault a key may stay for one lease. */
 
 import { HINTS } from '../hints.ts'
+import { finalRecordOf } from '../hold-records.ts'
 import { ownRequests } from './rule.ts'
 import type { Rule } from './rule.ts'
 
 export const leavesNothing: Rule = {
   name: 'leaves-nothing',
   demand: 'nothing may take or keep the lock for a caller that has left',
-  longWait(_run, { blocker, endMs }) {
+  longWait({ facts }, { blocker, endMs }) {
     if (blocker === undefined) return undefined
-    const { client, left, grantedMs = 0, releasingMs } = blocker
+    const { client, left, grantedMs = 0, releasingMs, revoked } = blocker
     if (releasingMs !== undefined) {
       return {
         name: 'not-released',
@@ -29,6 +30,14 @@ export const leavesNothing: Rule = {
         ...found,
         text: `the acquire of ${client} fails, and then takes the lock for nobody`,
         hint: HINTS.stopRetries,
+      }
+    }
+    // The attempt may end only after the next client has got the lock.
+    const failedMs = finalRecordOf(facts, blocker).left?.atMs ?? -Infinity
+    if (revoked !== undefined && revoked.atMs <= failedMs) {
+      return {
+        ...found,
+        text: `the servers grant the lock to ${client}, but its acquire keeps waiting, and then fails`,
       }
     }
     return left === undefined
