@@ -138,7 +138,7 @@ export const message = defineFault<Plan>({
   schema,
   holdsUp: ({ action, byMs = MESSAGE_DELAY_MS, forMs, count = 1 }) => ({
     what: 'messages',
-    // A run does not state when the last of several messages was lost.
+    // A trace does not record when the last of several messages was lost, so such a fault has no known end.
     ...(action !== 'lose' ? { overAfterMs: byMs } : count === 1 && { overAfterMs: 0 }),
     lingersMs: byMs,
     isMomentary: forMs === undefined && count === 1,

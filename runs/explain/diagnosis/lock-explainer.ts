@@ -74,7 +74,8 @@ const isOwnPromotionAtFault = (target: CheckTarget, plan: Plan, { way }: Ending)
 
 /** The limit that a reduced plan still needs. */
 const limitIn = (target: CheckTarget, plan: Plan, ending: Ending): WayName | undefined => {
-  const [{ runner }, { rule }] = [target, ending]
+  const { runner } = target
+  const { rule } = ending
   const kinds = plan.faults.map(({ kind }) => kind)
   if (kinds.includes('evict')) return 'evicted'
   const mayIgnoreClocks =

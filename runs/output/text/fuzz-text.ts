@@ -168,7 +168,6 @@ export const verdictRowsOfCampaign = ({
     !answer.findings.some(isDefectFound) &&
     answer.findings.some(isAnswered) &&
     stopped !== 'found'
-  const limited = isLimited ? 'it was false, but only in runs with a known limitation' : undefined
   const rows = verdictRows({
     lock: lockFactsOf(algorithm),
     verdicts: wholeVerdicts(result)
@@ -179,8 +178,7 @@ export const verdictRowsOfCampaign = ({
       )
       .map(({ guarantee, verdict }) => {
         const excuse = verdict === 'violated' ? excuseFor(result, guarantee) : undefined
-        const why = guarantee === 'invariant' && verdict === 'violated' ? limited : undefined
-        return { guarantee, verdict, why, excuse, isLimited: isLimited || excuse !== undefined }
+        return { guarantee, verdict, excuse, isLimited: isLimited || excuse !== undefined }
       }),
     broken: answer.broken,
     asked,

@@ -88,14 +88,18 @@ const STORE_CHECKS: Readonly<Record<Fencing, string>> = {
   all: ', and the store accepted no stale operation',
 }
 
+const invariantFailure = ({ isLimited, excuse }: JudgedGuarantee): string =>
+  isLimited === true && excuse === undefined
+    ? 'it was false, but only in runs with a known limitation'
+    : 'it was false after a step of a server'
+
 /** What happened, as far as it is known. */
 const whatHappened = (input: MainVerdictsInput, name: string, worst: JudgedGuarantee) => {
   const { lock, verdicts, fencing } = input
   const { guarantee, verdict, why } = worst
   const checker = checkers.find((one) => one.guarantee === guarantee)
   if (verdict === 'violated') {
-    if (name === 'invariant' && lock.kind === 'lock')
-      return why ?? 'it was false after a step of a server'
+    if (name === 'invariant' && lock.kind === 'lock') return why ?? invariantFailure(worst)
     const isSafe =
       guarantee === 'exclusion/belief' &&
       verdicts.some((one) => one.guarantee === 'exclusion/effect' && one.verdict === 'held')

@@ -100,7 +100,7 @@ function serviceOf(fixed) {
           return onPeer(s, input, now, out)
         case 'restart':
         case 'demote':
-          // It does not know who has the lock, so it grants nothing until it is told, or a lease has passed.
+          // The server has forgotten the holder, so it grants nothing until it has synchronised or one lease has passed.
           Object.assign(s, empty(), { primary: input.leader === s.index, quietMs: now + s.leaseMs })
           if (s.primary) replicate(s, now, out, 'sync')
           else s.joinMs = now

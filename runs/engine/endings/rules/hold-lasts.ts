@@ -18,7 +18,7 @@ const NOT_RENEWING = {
   inModel: 'holdMaxMs: () => <its lease>',
 }
 
-/** If a grant ends within this share of its lease, no renewal was due yet, so it is no repair. */
+/** If a grant ends within this share of its lease, no renewal was due yet, so renewing would not help. */
 const EARLY = 1 / 3
 
 type Loss = Pick<Broken, 'name' | 'way' | 'text' | 'hint' | 'declaration'>

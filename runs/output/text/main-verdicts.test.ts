@@ -1,0 +1,30 @@
+import { describe, expect, it } from 'vitest'
+import { algorithmNamed } from '../../engine/plan/resolve.ts'
+import { lockFactsOf } from '../../explain/answer/lock-facts.ts'
+import { verdictRows } from './main-verdicts.ts'
+
+const textOf = (fields: object) =>
+  verdictRows({
+    lock: lockFactsOf(algorithmNamed('redis-set-px')),
+    verdicts: [{ guarantee: 'invariant', verdict: 'violated', ...fields }],
+    broken: [],
+    fencing: 'off',
+  })[0]?.text
+
+describe('the verdict on a violated invariant of a model', () => {
+  it('has the message of the invariant, if that is known', () => {
+    expect(textOf({ why: '3 clients wait' })).toBe('violated: 3 clients wait')
+  })
+
+  it('says so if only known limitations have violated it', () => {
+    expect(textOf({ isLimited: true })).toBe(
+      'violated: it was false, but only in runs with a known limitation',
+    )
+  })
+
+  it('names no known limitation if the cause was not found', () => {
+    expect(textOf({ isLimited: true, excuse: 'the search ended' })).toBe(
+      'violated: it was false after a step of a server; the search ended',
+    )
+  })
+})
