@@ -78,6 +78,10 @@ export const isDelay = (fault: AnyFaultPlan): boolean =>
   ['pause', 'stall', 'lag'].includes(fault.kind) ||
   (fault.kind === 'message' && fault.action === 'delay')
 
+/** Whether a fault ends the process of a server. */
+export const isServerCrash = (fault: AnyFaultPlan): boolean =>
+  fault.kind === 'shutdown' || (fault.kind === 'crash' && !isClient(fault.node))
+
 /** Whether a fault leaves every connection as it is, or closes it at both ends. */
 export const leavesNoDeadConnection = (fault: AnyFaultPlan): boolean =>
   isDelay(fault) || fault.kind === 'refuse'

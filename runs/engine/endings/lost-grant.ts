@@ -5,7 +5,7 @@ import { roundedDuration } from '../plan/fault-words.ts'
 import { hasOwnService, isClient, isPlainLock, workMaxMsOf } from '../plan/lock-setup.ts'
 import { hasFailedOver, hasWrongClock, isStoppingAt, serverFailure } from './failed-run.ts'
 import type { FailedRun, Revoked } from './failed-run.ts'
-import { HINDRANCES, hindrancesOf, RACE_MS } from './hindrances.ts'
+import { HINDRANCES, hindrancesOf, isServerCrash, RACE_MS } from './hindrances.ts'
 import type { Hindered } from './hindrances.ts'
 import { finalRecordOf } from './hold-records.ts'
 import type { HoldRecord } from './hold-records.ts'
@@ -227,7 +227,7 @@ const excuseOfExpiry = (run: FailedRun, lost: LostGrant, atMs: number): WayName 
 const isRestart = (way: WayName | undefined): boolean => way === 'delayed' || way === 'cut-off'
 
 /** The limit behind a grant that a server has lost. A user's server has forgotten it if the next client got the lock before the lease was over. */
-const excuseOfLoss = (run: FailedRun, lost: LostGrant, { atMs }: Revoked): WayName | undefined => {
+const excuseOfLoss = (run: FailedRun, lost: LostGrant, atMs: number): WayName | undefined => {
   const { hold, usedMs } = lost
   const failure = serverFailure(run, usedMs)
   if (failure === undefined || !hasOwnService(run.setup)) return failure
@@ -245,6 +245,20 @@ const excuseOfLoss = (run: FailedRun, lost: LostGrant, { atMs }: Revoked): WayNa
   return isLongWork(run, hold, nextMs) ? 'long-work' : lateBy(hindrancesOfLease(run, lost))
 }
 
+/**
+ * A server may forget its vote before the others give theirs, so that a correct client counts a quorum which never existed at one time.
+ * For a built-in service, the diagnosis finds that out with durable servers. A user's service has no such option.
+ */
+const excuseOfLostVote = (run: FailedRun, lost: LostGrant): WayName | undefined => {
+  if (run.hasOneServer || !hasOwnService(run.setup)) return undefined
+  const { askedMs, enteredMs = askedMs } = lost.hold
+  const crash = run.spans.find(
+    ({ fault, fromMs }) => isServerCrash(fault) && askedMs < fromMs && fromMs < enteredMs,
+  )
+  const hold = { ...lost.hold, grantedMs: askedMs, renewedMs: askedMs }
+  return crash && excuseOfLoss(run, { ...lost, hold }, crash.fromMs)
+}
+
 const excuseOf = (run: FailedRun, lost: LostGrant): WayName | undefined => {
   const { end, hold, revoked, usedMs } = lost
   switch (end) {
@@ -253,7 +267,7 @@ const excuseOf = (run: FailedRun, lost: LostGrant): WayName | undefined => {
       if (hasFailedOver(run, usedMs)) return 'failover'
       return wasHeldUp(run, hold, run.setup.ttlMs)
         ? lateBy(hindrancesOfLease(run, lost))
-        : undefined
+        : excuseOfLostVote(run, lost)
     case 'crashed':
       // Only a write that was under way outlives its client.
       return 'delayed'
@@ -265,7 +279,9 @@ const excuseOf = (run: FailedRun, lost: LostGrant): WayName | undefined => {
     }
     case 'lost':
       if (wasAborted(run, hold, revoked)) return 'aborted'
-      return excuseOfLoss(run, lost, revoked) ?? (hasWorkFailed(run, hold) ? 'delayed' : undefined)
+      return (
+        excuseOfLoss(run, lost, revoked.atMs) ?? (hasWorkFailed(run, hold) ? 'delayed' : undefined)
+      )
     case 'own':
       return isWriteLate(run, hold, revoked.atMs) ? 'delayed' : undefined
     case 'session': {

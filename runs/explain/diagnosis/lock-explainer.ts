@@ -6,7 +6,7 @@ import { faults as faultKinds, RESEND_MAX_MS } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
-import { isDelay, RACE_MS } from '../../engine/endings/hindrances.ts'
+import { isDelay, isServerCrash, RACE_MS } from '../../engine/endings/hindrances.ts'
 import { demandsHandOver } from '../../engine/endings/kept-grant.ts'
 import { endingBy } from '../../engine/endings/limit-ways.ts'
 import type { WayName } from '../../engine/endings/limit-ways.ts'
@@ -36,9 +36,6 @@ import type { Diagnosis } from './failing-run.ts'
 import { endsLike, observe } from './observe-run.ts'
 import type { CheckTarget } from './observe-run.ts'
 import { commitsUnsafely, findBackend, poolerRefusalIn } from './planned-backend.ts'
-
-const isServerCrash = (fault: AnyFaultPlan): boolean =>
-  fault.kind === 'shutdown' || (fault.kind === 'crash' && !isClient(fault.node))
 
 /** Short enough that a dead connection ends long before a wait counts as a deadlock. */
 const KEEPALIVE_MS = 5_000

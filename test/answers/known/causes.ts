@@ -19,6 +19,7 @@ const CAUSES: Readonly<Record<string, readonly [RegExp, readonly string[]]>> = {
     /began its work|never sent again/,
     [
       'redbeat-error.mjs#published',
+      'dsync.mjs#countsErrors',
       'sim-fallopen.sim.mjs#published',
       'wrappers.sim.mjs#goesOnWhenFull',
       'elections.sim.mjs#leadsOnError',

@@ -22,6 +22,12 @@ const ROWS: readonly Truth[] = [
   { lock: 'consul-renewal.mjs', rule: 'hold-lasts' },
   { lock: 'counted-failures.mjs#ignoresRefusal', rule: 'is-told' },
   { lock: 'counted-failures.mjs#correct', ...OF_KEY },
+  { lock: 'dsync.mjs#correct', limits: 'late cut-off forgets', may: 'clock' },
+  { lock: 'dsync.mjs#countsErrors', rule: 'one-holder' },
+  { lock: 'dsync.mjs#halfQuorum', rule: 'one-holder' },
+  { lock: 'dsync.mjs#partialRefresh', rule: 'is-told' },
+  { lock: 'dsync.mjs#readersStay', rule: 'dead-holder' },
+  { lock: 'dsync.mjs#stubRefresh', rule: 'hold-lasts' },
   { lock: 'hazelcast-backup.mjs#published', rule: 'keeps-invariant' },
   {
     lock: 'hazelcast-backup.mjs#repaired',

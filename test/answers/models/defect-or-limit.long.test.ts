@@ -96,3 +96,29 @@ it('an acquire that keeps its grant for long and then gives it back has left not
   expect(ending?.breach?.text).toMatch(/but its acquire keeps waiting, and then fails/)
   expect(ending?.breach?.hint).toBeUndefined()
 })
+
+describe('a server that drops its vote while the other votes of a quorum are on their way', () => {
+  const crash = { kind: 'crash', forMs: 0, losesDisk: true }
+  const jump = { kind: 'clock', jumpMs: 20_000 }
+
+  it.each([
+    // Its holder is told of the loss, and the next client gets in only after the lease.
+    ['dsync.mjs#correct', 'cut-off', { ...crash, node: 'locker-2' }, {}],
+    ['redlock', 'forgets', { ...crash, node: 'redis-2' }, { servers: 3 }],
+    ['redlock', 'clock', { ...jump, node: 'redis-2' }, { servers: 3 }],
+  ])('is no defect of %s, but the limitation %s', async (name, limit, fault, fields) => {
+    const lock = (await lockNamed(name)) as AnyLock
+    const endings = new Set<string | undefined>()
+    for (let seed = 0; seed < 60; seed++) {
+      const ending = await endingOf(lock, 'exclusion/effect', {
+        ...fields,
+        seed,
+        workload: { workMs: name === 'redlock' ? 3_000 : 11_000 },
+        network: { latencyMs: { minMs: 1, maxMs: 8 } },
+        faults: [{ ...fault, at: 4 }],
+      })
+      endings.add(ending?.name)
+    }
+    expect(endings).toEqual(new Set([undefined, limit]))
+  })
+})
