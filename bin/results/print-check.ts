@@ -4,6 +4,7 @@ import type { CheckResult } from '../../runs/commands/check/check-folder.ts'
 import type { CheckDifference } from '../../runs/commands/check/differences.ts'
 import type { LockCheck } from '../../runs/commands/check/lock-task.ts'
 import { explanationOf, planToShow } from '../../runs/commands/check/plan-to-show.ts'
+import { asRegression } from '../../runs/explain/story/worsened.ts'
 import { writeWhole } from '../../runs/files/text-file.ts'
 import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
 import { checkGithub } from '../../runs/output/ci/check-github.ts'
@@ -53,7 +54,10 @@ const failuresOf = async (folder: string, lock: LockCheck, io: Io | undefined) =
         ? replayCommand({ counterexample }, lock.algorithm, io)
         : repeatCommand(folder, lock, difference)
     if (failure)
-      entries.push([difference, { ...failure, command, edits: edits[index] ?? [] }] as const)
+      entries.push([
+        difference,
+        { ...asRegression(failure, difference.worsened), command, edits: edits[index] ?? [] },
+      ] as const)
   }
   return entries
 }

@@ -1,6 +1,7 @@
 /** Prints the result of `locksim diff`, and writes its reports. */
 
 import { withRemedy } from '../../runs/explain/answer/answer.ts'
+import { asRegression } from '../../runs/explain/story/worsened.ts'
 import { campaignWords } from '../../runs/commands/fuzz/campaign-options.ts'
 import type { DiffRequest, DiffResult } from '../../runs/commands/diff/diff-versions.ts'
 import type { FoundDifference } from '../../runs/commands/diff/diff-tasks.ts'
@@ -92,7 +93,12 @@ const reportInput = async (
     const reference = references[one.failing]
     const command =
       reference === undefined || json ? undefined : replayCommand(one, reference, io, result.asked)
-    if (failure) failures.set(one, { ...failure, command, edits: edits[worse.indexOf(one)] ?? [] })
+    if (failure)
+      failures.set(one, {
+        ...asRegression(failure, one.worsened),
+        command,
+        edits: edits[worse.indexOf(one)] ?? [],
+      })
   }
   return input
 }

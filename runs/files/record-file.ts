@@ -88,6 +88,10 @@ const verdicts = v.object({
   place: v.exactOptional(v.string('a string')),
   /** What its systematic runs measured. */
   profile: v.exactOptional(profileSchema),
+  /** The lease that it declares. Situations are compared only while that stays the same. */
+  leaseMs: v.exactOptional(v.number('a number of ms')),
+  /** For each situation of its systematic runs, what held: `data`, `belief` or `told`. */
+  situations: v.exactOptional(v.record(v.string(), v.string('a string'), 'aspects by situation')),
   /** The limits that its module accepts. */
   accepts: v.exactOptional(v.array(v.string('a name'), 'a list of names')),
   /** The code of a user's lock, as in a counterexample. Earlier versions of locksim did not record it. */

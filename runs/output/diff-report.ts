@@ -4,6 +4,7 @@ import { countOf, operationCheckers, titleOf } from '#checkers'
 import type { GuaranteeName } from '#checkers'
 import { listOf } from '#sim'
 import { assumedOf, byNumbers, isAnswered } from '../explain/answer/answer.ts'
+import { leaseChangeNote } from '../explain/examine/situations.ts'
 import { newlyAccepted } from '../engine/run/accepted-limits.ts'
 import { isDefect, isOfAnyLease } from '../engine/endings/endings.ts'
 import type { EndingName } from '../engine/endings/endings.ts'
@@ -92,13 +93,16 @@ export const whyWorse = (
   const named = worse.flatMap(({ byName, ending }) =>
     byName && ending !== undefined ? [ending.name] : [],
   )
-  const violated = worse.flatMap(({ byName, guarantee }) => (byName ? [] : [guarantee]))
+  const violated = worse.flatMap(({ byName, guarantee, worsened }) =>
+    byName || worsened ? [] : [guarantee],
+  )
   return [
     ...(tokens === undefined || tokens === 'new' ? [] : [LOST_TOKENS[tokens]]),
     ...endingTexts(named).map((text) => `it has ${text}`),
     ...(violated.length === 0
       ? []
       : [`it violates ${listOf([...new Set(violated.map(titleOf))])}`]),
+    ...worse.flatMap(({ worsened }) => worsened ?? []),
     ...ofProfile,
   ].join('; ')
 }
@@ -133,6 +137,7 @@ export const changeTexts = ({
     ...profileChanges.flatMap(({ weight, text }) => (weight === 'worse' ? [] : text)),
     ...accepted,
     ...changes.map((one) => {
+      if (one.worsened !== undefined) return leaseChangeNote(one.worsened)
       const kind =
         one.wasHidden === true ? `a defect that was hidden in ${names.before}` : 'a new limitation'
       return `${kind}: ${differenceText(result, one)}`
@@ -212,6 +217,8 @@ export const similarText = (
   const other = otherName(difference, names)
   if (operationCheckers.some((one) => one.guarantee === guarantee))
     return `it occurred in a ${isScripted(counterexample.plan) ? 'systematic' : 'random'} run; ${other} ${wasHidden === true ? 'has a race, which hides it' : 'showed it in none'}`
+  if (difference.worsened !== undefined)
+    return `it occurred in a systematic run and ${similar.runs} similar ones; ${other} survived this situation`
   if (key !== undefined) return `it occurred in a systematic run, and with ${other} in none`
   return `${byName ? 'it occurred' : `${guarantee} was violated`} in ${similar.violated} of ${similar.runs} similar runs, and with ${other} in none`
 }

@@ -13,6 +13,7 @@ import type {
 import type { LockError } from '../../commands/fuzz/sum.ts'
 import { repeatPlan } from '../../user-code/load/defined-at.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
+import { asRegression } from '../../explain/story/worsened.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import { whyWorse } from '../../output/diff-report.ts'
 import { isInWorkflow, withoutCommands } from '../../output/ci/workflow-commands.ts'
@@ -162,7 +163,8 @@ export const errorText = (
 
 /** The new version of a lock has a defect or a limit that the old one does not have, or violates a guarantee that it holds. */
 export const worseText = (worse: FoundDifference, failure: ShownFailure): string => {
-  const { similar } = worse
+  const { similar, worsened } = worse
+  if (worsened !== undefined) return counterexampleText(asRegression(failure, worsened), worsened)
   const often = isScripted(worse.counterexample.plan)
     ? 'a systematic run'
     : similar.runs === 1

@@ -3,6 +3,7 @@
 import { hasInvariant, isOperation, isRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { WorkerTask } from '../fuzz/workers.ts'
+import { isDefect } from '../../engine/endings/endings.ts'
 import { explainedBy, READERS } from '../../engine/endings/hold-readers.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import { assumedOf } from '../../explain/answer/answer.ts'
@@ -36,6 +37,7 @@ import { judgeOperation } from './check-operation.ts'
 import { withLimitViolations } from './limit-verdicts.ts'
 import { excuseByUpdate, findsMoreNote, hasNewFixedRuns, lacksDigests } from './older-record.ts'
 import { isOnlyRarer, rarerNote } from './other-runs.ts'
+import { compareSituations } from './situation-differences.ts'
 import { withinRecord } from './within-record.ts'
 
 const casesOf = (
@@ -159,9 +161,15 @@ const compared = (
   const rarer = all.filter(
     (one) => task.hasOnlyOtherRuns && record && isOnlyRarer(record, cases, one),
   )
+  const differences = all.filter((one) => !rarer.includes(one))
+  // A new defect also shows in situations, and its counterexample says more.
+  const situations = differences.some(({ ending }) => isDefect(ending))
+    ? undefined
+    : compareSituations(runner, task, examined)
   return {
-    differences: all.filter((one) => !rarer.includes(one)),
+    differences: [...(situations?.differences ?? []), ...differences],
     notes: [
+      ...(situations?.notes ?? []),
       ...rarer.map(rarerNote),
       ...fixed.notes,
       ...names.notes,

@@ -62,6 +62,8 @@ export interface CheckDifference {
   readonly howItEnded?: Ending
   /** What the message adds to the headline of its counterexample. Left out if that is all of it. */
   readonly news?: string
+  /** What has got worse, if a situation has. */
+  readonly worsened?: string
   /** What to change, if it is a defect or a limit. */
   readonly repair?: Repair
   /** The requests that show a defect. */

@@ -26,6 +26,8 @@ export const examinationToRecord = ({ accepts }: AnyAlgorithm, examined: Examine
     place: examined.place,
     profile: examined.profile,
     accepts: accepts && [...accepts],
+    leaseMs: examined.situations?.leaseMs,
+    situations: examined.situations?.situations,
   }),
 })
 

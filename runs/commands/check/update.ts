@@ -86,6 +86,13 @@ const reserveFiles = (folder: string, locks: readonly RecordedLock[]): ReservedF
 const isUnchanged = (path: string, checked: Counterexample | undefined): boolean =>
   existsSync(path) && isDeepStrictEqual(readCounterexample(path), checked)
 
+const situationChanges = ({ situations: was }: LockRecord, { situations: now }: LockRecord) => {
+  const changed = Object.keys({ ...was, ...now }).filter((name) => was?.[name] !== now?.[name])
+  return was === undefined || changed.length === 0
+    ? []
+    : [`what holds in ${countOf(changed.length, 'situation')}`]
+}
+
 const recordChanges = (was: LockRecord | undefined, now: LockRecord): readonly string[] => {
   const { runs, seed, locksim, guarantees, endings, service } = now
   const failures =
@@ -113,6 +120,7 @@ const recordChanges = (was: LockRecord | undefined, now: LockRecord): readonly s
       : [`broken rules: ${now.brokenRules?.join('; ') || 'none'}`]),
     ...(failures === undefined || isDeepStrictEqual(was.failures, now.failures) ? [] : [failures]),
     ...(isDeepStrictEqual(was.profile, now.profile) ? [] : ['the measured profile']),
+    ...situationChanges(was, now),
     ...(was.examination === now.examination || was.locksim !== locksim
       ? []
       : ['the results of further systematic runs']),

@@ -58,9 +58,12 @@ export const sortedDifferences = (
     }
   }
   const areOperations = isOperation(versions.after)
-  const { worse, better, changes, tokens } = compareAnswers(answerOn('before'), answerOn('after'), {
-    areOperations,
-  })
+  const compared = compareAnswers(answerOn('before'), answerOn('after'), { areOperations })
+  const { better, tokens } = compared
+  // Any other regression also shows in situations, and its counterexample is smaller.
+  const isExplained = compared.worse.some(({ worsened }) => worsened === undefined)
+  const isNews = ({ worsened }: FoundDifference): boolean => !isExplained || worsened === undefined
+  const [worse, changes] = [compared.worse.filter(isNews), compared.changes.filter(isNews)]
   const repeats = (one: FoundDifference, other: FoundDifference): boolean =>
     (isAlike(one, other, areOperations) && other.key === one.key) ||
     (!one.byName && other.guarantee === one.guarantee)

@@ -7,6 +7,9 @@ import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { NO_FAULT } from '../../explain/diagnosis/defect-keys.ts'
 import { defectsOnlyIn } from '../../explain/examine/examined.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
+import { newlyBroken } from '../../explain/examine/situations.ts'
+import type { BrokenSituation } from '../../explain/examine/situations.ts'
+import type { EarlierLimits } from '../../explain/answer/worse-situation.ts'
 import { longWorkChange } from '../../plans/systematic/profile.ts'
 import {
   bySide,
@@ -32,6 +35,12 @@ export interface SuspectGroup {
   readonly own?: FailingRun | undefined
   /** A systematic run with a failure that the other version does not have in any. */
   readonly fixed?: FailingRun
+  /** The runs of the new version that break what held in their situation. */
+  readonly situations?: {
+    readonly broken: readonly BrokenSituation[]
+    readonly had: EarlierLimits['had']
+    readonly isOtherLease: boolean
+  }
   /** For an operation: whether the other version has a race that may hide it. */
   readonly wasHidden?: boolean
   /** The likeliest first. */
@@ -127,6 +136,19 @@ const groupsOfEndings = (evidence: DiffEvidence, failures: FailuresBySide, faili
     ]
   })
 
+const groupsOfSituations = ({ examined }: DiffEvidence): readonly SuspectGroup[] => {
+  const { before, after } = bySide((side) => examined[side].situations)
+  if (before === undefined || after === undefined) return []
+  const situations = {
+    broken: newlyBroken(before, after),
+    had: examined.before.limits.map(({ ending }) => ending),
+    isOtherLease: before.leaseMs !== after.leaseMs,
+  }
+  return situations.broken.length === 0
+    ? []
+    : [{ failing: 'after', about: 'its situations', situations, suspects: [] }]
+}
+
 /** Versions that share no plan have no suspects, but one group for each failure of only one. */
 const groupsByName = ({ examined }: DiffEvidence, failures: FailuresBySide) => {
   const listOn = (side: Side) => firstOfEachName(examined[side], failures[side]).sort(mildestFirst)
@@ -165,7 +187,11 @@ export const suspectGroupsOf = (
         (one) => one.ending === undefined && one.guarantee === about,
       ),
     })),
+    ...(failing === 'after' ? groupsOfSituations(evidence) : []),
     // A requested guarantee is shown once, and a run that can be shrunk shows it best.
     ...(asked === undefined ? [] : groupsOfFixedRuns(evidence, failing)),
-  ]).filter(({ own, fixed, suspects }) => (own ?? fixed) !== undefined || suspects.length > 0)
+  ]).filter(
+    ({ own, fixed, situations, suspects }) =>
+      (own ?? fixed ?? situations) !== undefined || suspects.length > 0,
+  )
 }

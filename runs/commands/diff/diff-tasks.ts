@@ -4,6 +4,8 @@ import type { GuaranteeName } from '#checkers'
 import { isAsked } from '#checkers'
 import { advise } from '../../explain/answer/advise.ts'
 import type { OwnFinding } from '../../explain/answer/compare-answers.ts'
+import { findWorseSituation } from '../../explain/answer/worse-situation.ts'
+import { NEIGHBOUR_COUNT } from '../../explain/shrink/similar-plans.ts'
 import { diagnose } from '../../explain/diagnosis/diagnose.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
@@ -32,7 +34,8 @@ import { showing } from './contrast.ts'
 import { explainOwnFailure } from './operation-differences.ts'
 
 /** A defect, a limit or a violated guarantee of only one version, with the smallest plan that shows it. */
-export interface FoundDifference extends Finding, Pick<OwnFinding, 'byName' | 'wasHidden' | 'key'> {
+export interface FoundDifference
+  extends Finding, Pick<OwnFinding, 'byName' | 'wasHidden' | 'key' | 'worsened' | 'isOtherLease'> {
   /** The version that has it. */
   readonly failing: Side
   readonly similar: VersionDifference['similar']
@@ -105,6 +108,12 @@ const explainGroup = (
     service: options.service,
     ...(ending === undefined ? {} : { ending }),
   })
+  if (group.situations !== undefined) {
+    const { broken, had, isOtherLease } = group.situations
+    const worse = findWorseSituation(after, broken, { accepts: before.algorithm.accepts, had })
+    const similar = { runs: NEIGHBOUR_COUNT, violated: NEIGHBOUR_COUNT }
+    return worse && { ...worse, failing, similar, byName: false, isOtherLease }
+  }
   if (group.fixed !== undefined) {
     const { guarantee, plan, key, diagnosis } = group.fixed
     const difference = { plan, minimal: false, similar: { runs: 1, violated: 1 } }

@@ -273,7 +273,9 @@ const excuseOf = (run: FailedRun, lost: LostGrant): WayName | undefined => {
       return 'delayed'
     case 'standing': {
       if (isWriteLate(run, hold, usedMs)) return 'delayed'
-      const failure = serverFailure(run, usedMs)
+      // A restart that was over before the client asked has not taken its grant.
+      const spans = run.spans.filter(({ what, toMs }) => what === 'leader' || toMs >= hold.askedMs)
+      const failure = serverFailure({ ...run, spans }, usedMs)
       // A server that still has one grant after its restart must not give a second one.
       return isRestart(failure) && hasOwnService(run.setup) ? undefined : failure
     }

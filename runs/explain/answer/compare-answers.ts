@@ -40,6 +40,9 @@ export interface OwnFinding {
   readonly byName: boolean
   /** Whether the other version makes the same mistake, which another defect hides. */
   readonly wasHidden?: boolean
+  /** What has got worse, if it is about a situation. That is only a note if the lease has changed. */
+  readonly worsened?: string
+  readonly isOtherLease?: boolean
 }
 
 /** The answer on a version, without the findings that the other one has, too. */
@@ -84,7 +87,9 @@ export const compareAnswers = <One extends OwnFinding>(
   { failsIfLimitHarmsStore = false, areOperations = false }: ComparisonRules,
 ) => {
   const isRepaired = before.findings.some(({ ending }) => isDefect(ending?.name))
-  const isWorse = ({ guarantee, ending, byName, key, wasHidden = false }: One): boolean => {
+  const isWorse = (one: One): boolean => {
+    const { guarantee, ending, byName, key, wasHidden = false } = one
+    if (one.isOtherLease === true) return false
     if (key !== undefined && !wasHidden) return true
     if (byName && after.accepts?.includes(ending?.name ?? '') === true) return false
     if (!byName || ending === undefined) return true

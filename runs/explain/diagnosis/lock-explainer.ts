@@ -29,6 +29,7 @@ import {
 } from '../../plans/systematic/sturdier-plans.ts'
 import type { Fails } from '../shrink/shrink-plan.ts'
 import { withLengths } from '../shrink/simpler-faults.ts'
+import { isAfterFaults } from './after-faults.ts'
 import { defectKeyOf } from './defect-keys.ts'
 import { withoutNeedless } from './explainer.ts'
 import type { Explainer } from './explainer.ts'
@@ -193,7 +194,7 @@ const needsUnlogged = (target: CheckTarget, plan: Plan): boolean =>
   findBackend(target.runner, plan).server === 'postgres' &&
   (observe(target, withStated(plan, { logsEverything: true })).verdict ?? 'violated') !== 'violated'
 
-/** A defect counts only if it needs no wrong clock, promotion, special setting, lost data, long outage, dead connection or short run. */
+/** A defect counts only if it needs no wrong clock, promotion, special setting, lost data, long outage, dead connection or short run, or if its faults were over in time. */
 const confirmed = (
   target: CheckTarget,
   drawn: Plan,
@@ -209,7 +210,14 @@ const confirmed = (
     target.guarantee,
   )
   const limit = (way: WayName): Diagnosis => ({ ending: endingBy(own ?? way), plan, looksLike })
+  const defect = (): Diagnosis => ({
+    ending: observe(target, plan).ending ?? looksLike,
+    plan,
+    looksLike,
+  })
   const needed = limitIn(target, plan, looksLike)
+  // A wrong clock, another leader and a setting of the servers are never over.
+  if ((needed ?? 'evicted') === 'evicted' && isAfterFaults(target, plan)) return defect()
   // No data were lost: the new leader would grant the lock, if anybody asked it.
   if (needed === 'failover' && looksLike.name === 'nobody-gets-it')
     return limit('waits-for-old-leader')
@@ -236,7 +244,7 @@ const confirmed = (
   if (ofWait !== undefined) return limit(ofWait)
   if (needsTcpBackoff(target, plan, looksLike, fails)) return limit('tcp-backoff')
   if (needsSlowRetries(target, plan, looksLike)) return limit('slow-takeover')
-  return { ending: observe(target, plan).ending ?? looksLike, plan, looksLike }
+  return defect()
 }
 
 const diagnose = (target: CheckTarget, plan: Plan): Diagnosis | undefined => {

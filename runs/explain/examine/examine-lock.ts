@@ -60,7 +60,11 @@ const searchLock = (runner: Runner, options: ExamineOptions): Examined => {
   return {
     ...examined,
     untestedRules: findUntested({ setup, measured, profile, sharing: profiled?.sharing }, options),
-    ...given({ profile, place: examiner.attempt(() => findPlace(runner, parameters)) }),
+    ...given({
+      situations: examiner.situations?.results(declared.leaseMs),
+      profile,
+      place: examiner.attempt(() => findPlace(runner, parameters)),
+    }),
   }
 }
 

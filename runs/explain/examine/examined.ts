@@ -10,6 +10,7 @@ import type { LockProfile } from '../../plans/systematic/profile.ts'
 import type { JobTroubleName } from '../../engine/workloads/operation/job-troubles.ts'
 import type { PlanOptions } from '../../plans/random/draw.ts'
 import type { FailingRun } from '../diagnosis/failing-run.ts'
+import type { SituationResults } from './situations.ts'
 
 /** The request for an examination. It does not depend on a seed. */
 export interface ExamineOptions extends PlanOptions {
@@ -25,7 +26,7 @@ export interface ExamineOptions extends PlanOptions {
   readonly wantsAnyViolation?: boolean
   /** For an operation: failures that do not end it, besides those that its module accepts. Any other counts as a defect. */
   readonly accept?: readonly string[] | undefined
-  /** For an operation: whether to look for stuck jobs even if the data go wrong, so that two versions can be compared. */
+  /** Whether two versions are compared. Then a lock is tried in every situation, and an operation for stuck jobs even if its data go wrong. */
   readonly isCompared?: boolean
 }
 
@@ -109,13 +110,15 @@ export interface Examined extends ExaminationSummary {
   readonly defects: readonly FailingRun[]
   /** One for each guarantee and limit. */
   readonly limits: readonly FailingRun[]
+  /** Only for a lock that is compared. */
+  readonly situations?: SituationResults
   /** Limits that could not be looked for, because the lock's own code failed, or the time was up. */
   readonly unprobed?: readonly EndingName[]
   readonly unfinished?: readonly EndingName[]
 }
 
 /** Raised when the systematic runs or the rules can find more, so that an older record stays valid. */
-export const EXAMINATION_EDITION = 6
+export const EXAMINATION_EDITION = 7
 
 export const NOT_EXAMINED: Examined = { runs: 0, cutOff: 0, defects: [], limits: [] }
 

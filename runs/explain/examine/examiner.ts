@@ -8,7 +8,7 @@ import type { AnyFaultPlan } from '#sim'
 import { isDefect, isMiss } from '../../engine/endings/endings.ts'
 import type { Ending, EndingName } from '../../engine/endings/endings.ts'
 import { RACE_MS } from '../../engine/endings/hindrances.ts'
-import { given } from '../../engine/plan/defaults.ts'
+import { given, isSame } from '../../engine/plan/defaults.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import type { TracedRun } from '../../engine/requests/traced-requests.ts'
@@ -33,9 +33,11 @@ import type { FailingRun } from '../diagnosis/failing-run.ts'
 import { answeringCheckers, failuresIn } from '../diagnosis/hold-failures.ts'
 import { endingOf } from '../diagnosis/how-it-ended.ts'
 import { isCovered } from '../diagnosis/defect-keys.ts'
+import { aspectsIn } from './aspects.ts'
 import { ENDED_EARLY, keysOf } from './examined.ts'
 import type { Examined, ExamineOptions } from './examined.ts'
 import { slowHandOvers } from './hand-over.ts'
+import { isCompared, SituationLog } from './situations.ts'
 
 /** Deeper runs at an effort of 1. Real code is slower, and the first level of an operation already has pairs of pauses. */
 export const DEEPER_RUNS = { model: 120, realCode: 50, operation: 12 } as const
@@ -54,6 +56,9 @@ const LOOKALIKES_MAX = 12
 /** Generated SQL may have another text in each run. */
 const CAVEATS_MAX = 8
 
+/** The aspects of a run that tests may leave out. */
+const QUIET = { data: 'held', belief: 'held' } as const
+
 /** Any network has such delays, so they are no fault that a command could rule out. */
 const isJitter = (fault: AnyFaultPlan): boolean =>
   fault.kind === 'message' && fault.action === 'delay' && (fault.byMs ?? 0) <= RACE_MS
@@ -64,6 +69,8 @@ export class Examiner implements RunExaminer {
   readonly failures: FailingRun[] = []
   /** The first error with which the code under test ended a process. */
   endsProcess: string | null = null
+  /** Only if two versions are compared. */
+  readonly situations: SituationLog | undefined
   /** Only in tests. */
   readonly quietRuns: QuietRuns | undefined
   private readonly counts = { runs: 0, cutOff: 0, depth: 0, spent: 0 }
@@ -83,6 +90,7 @@ export class Examiner implements RunExaminer {
     this.algorithm = algorithm
     this.options = options
     this.whyIncomplete = algorithm.realCode?.observed.whyOutlastsRuns
+    this.situations = options.isCompared === true ? new SituationLog() : undefined
     this.quietRuns = shortcuts()?.quietRunsOf(algorithm, options.guarantee)
   }
 
@@ -119,8 +127,9 @@ export class Examiner implements RunExaminer {
 
   play<Wanted extends JudgedDetail>(run: FixedRun, detail: Wanted, options?: DetailOptions) {
     const { seeks, rank = 0 } = run
-    if (this.isOver || (seeks !== undefined && this.isShown(seeks, this.rivalsOf(run.plan))))
-      return undefined
+    const log = isCompared(run) ? this.situations : undefined
+    const isKnown = seeks !== undefined && this.isShown(seeks, this.rivalsOf(run.plan))
+    if (this.isOver || (isKnown && log === undefined)) return undefined
     if (this.runner.deadline.hasPassed()) {
       if (rank === 0) this.whyIncomplete ??= ENDED_EARLY
       if (rank === 0 && seeks !== undefined) this.missed.unfinished.add(seeks)
@@ -128,11 +137,15 @@ export class Examiner implements RunExaminer {
     }
     if (run.isLeaf === true && this.quietRuns?.skips(run.plan) === true) {
       this.count(run)
+      log?.add(run, QUIET)
       return undefined
     }
     const played = this.attempt(() => {
       const done = this.runner.run(run.plan, detail, { ...this.runOptions(run.plan), ...options })
-      return { ...done, showsDefect: this.take(done, run) }
+      log?.add(run, aspectsIn(done))
+      // What a search finds must not depend on whether it is compared.
+      if (isKnown) this.count(run)
+      return { ...done, showsDefect: !isKnown && this.take(done, run) }
     })
     if (played === undefined && seeks !== undefined) this.missed.unprobed.add(seeks)
     return played
@@ -251,7 +264,9 @@ export class Examiner implements RunExaminer {
       ...(isStuck ? [] : slowHandOvers(this.runner, done, run, this.runOptions(run.plan))),
     ]
     const isViolated = done.result.verdicts.some(({ verdict }) => verdict === 'violated')
-    if (isLeaf) this.quietRuns?.note(run.plan, !hasNews && !isViolated && all.length === 0)
+    const isUsual = (): boolean => !isCompared(run) || isSame(given(aspectsIn(done)), QUIET)
+    if (isLeaf)
+      this.quietRuns?.note(run.plan, !hasNews && !isViolated && all.length === 0 && isUsual())
     const sought = all.filter(
       ({ failure }) =>
         only === undefined ||

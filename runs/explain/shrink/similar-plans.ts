@@ -33,6 +33,24 @@ export const scaledFault = (fault: AnyFaultPlan, by: number): AnyFaultPlan => {
   }
 }
 
+/** The factors for the lengths of faults, and for the time between two attempts. */
+const NEIGHBOURS = [
+  [0.9, 1],
+  [1.1, 1],
+  [0.95, 0.7],
+  [1.05, 1.3],
+] as const
+
+export const NEIGHBOUR_COUNT = NEIGHBOURS.length
+
+/** The neighbours of a systematic run. Its seed and the start of each fault stay, because the faults would otherwise miss their requests. */
+export const neighboursOf = (plan: Plan): readonly Plan[] =>
+  NEIGHBOURS.map(([length, polling]) => ({
+    ...plan,
+    workload: { ...plan.workload, retryMs: Math.ceil(plan.workload.retryMs * polling) },
+    faults: plan.faults.map((fault) => withLengths(fault, (ms) => Math.round(ms * length))),
+  }))
+
 /** The plan with each of so many seeds. */
 export const reseeded = (plan: Plan, count: number, from = 0): readonly Plan[] =>
   Array.from({ length: count }, (_, index) => ({ ...plan, seed: from + index }))

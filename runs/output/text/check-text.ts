@@ -11,6 +11,7 @@ import { parsePlan } from '../../engine/plan/plan.ts'
 import { commandLine } from '../../engine/plan/repeat.ts'
 import { serviceFlags, withStatedText } from '../../engine/plan/service-options.ts'
 import { sparsePlan } from '../../engine/plan/sparse.ts'
+import { worsenedSentence } from '../../explain/story/worsened.ts'
 import { gapBehind, signed, signOfViolated, statement } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
 import { conditionLines } from './answer-text.ts'
@@ -153,13 +154,16 @@ const differenceOf = (
   { failures, pages, docs }: Shown,
   style: Style,
 ): readonly string[] => {
-  const { message, news = message } = difference
+  const { message, news = message, worsened } = difference
   const failure = failures.get(difference)
   const html = pages.get(difference)
   const isFirst = lock.differences.find((one) => failures.has(one)) === difference
   if (failure !== undefined) {
-    const layout = { docs, notes: noteLines(news, style) }
+    const layout = { docs, notes: worsened === undefined ? noteLines(news, style) : [] }
     return [
+      ...(worsened === undefined
+        ? []
+        : [...statement(signOfDifferences([difference]), worsenedSentence(worsened), style), '']),
       ...(isFirst ? counterexampleLines : furtherLines)({ ...failure, html }, layout, style),
       '',
     ]

@@ -45,13 +45,19 @@ const afterSignal = ({ setup }: FailedRun, { end, hold, revoked }: LostGrant): L
 }
 
 const expired = (run: FailedRun, lost: LostGrant, after: string | undefined): Loss => {
-  const { client, grantedMs = 0 } = lost.hold
+  const { client, grantedMs = 0, enteredMs = 0 } = lost.hold
   // An error before the grant has not hit a renewal.
-  if (
-    hindrancesOfLease(run, lost).some(
-      ({ fault, toMs }) => fault.kind !== 'refuse' || toMs >= grantedMs,
-    )
-  ) {
+  const hindered = hindrancesOfLease(run, lost).filter(
+    ({ fault, toMs }) => fault.kind !== 'refuse' || toMs >= grantedMs,
+  )
+  // Such a fault may have ended a renewal, or left the client with an old grant. No one hint fits both.
+  if (hindered.length > 0 && after !== undefined && hindered.every(({ toMs }) => toMs < enteredMs))
+    return {
+      name: 'not-renewed',
+      way: 'renewal-stopped',
+      text: `${client} loses the lock ${after} into its work, although the fault was over before it got the lock`,
+    }
+  if (hindered.length > 0) {
     return {
       name: 'not-renewed',
       way: 'renewal-stopped',

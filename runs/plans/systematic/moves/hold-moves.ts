@@ -22,6 +22,7 @@ import {
   outageMs,
 } from './move.ts'
 import type { Move, ParentRun } from './move.ts'
+import { recoveriesAtHold } from './recovery-moves.ts'
 
 function* otherWork(hold: HoldSite, parent: ParentRun): Generator<Move> {
   const { leaseMs, shortMs, usualMs, fullMs, endlessMs, lasts } = parent.times
@@ -160,5 +161,6 @@ export function* holdMoves(hold: HoldSite, parent: ParentRun): Generator<Move> {
     const rival = arrive({ atMs: hold.enteredMs + RACE_MS / 2, workMs: times.usualMs })
     yield moveOf('host-error', 3, rival, inject(refusedWith('500', aim)))
   }
+  if (scene.scripts.length === 1) yield* recoveriesAtHold(hold, parent)
   yield* limitMoves(hold, parent)
 }

@@ -15,7 +15,7 @@ import { effectOf } from '../../../engine/requests/deciding-requests.ts'
 import { AIMED, laggingFailover } from '../../../engine/workloads/aimed-faults.ts'
 import { ensembleOf, isQuorum, replicationOf, serversWithDisk } from '../../scenarios/scenario.ts'
 import type { HoldSite } from '../search/sites.ts'
-import { amend, arrive, endWorkAt, inject, optionsOf } from './move.ts'
+import { amend, arrive, endWorkAt, FIRST_LEVEL_COST, inject, optionsOf } from './move.ts'
 import type { Move, ParentRun, SceneEdit } from './move.ts'
 
 /** A fault for the holder and all servers, when its work has just begun. */
@@ -58,8 +58,12 @@ function* suddenLosses(hold: HoldSite, parent: ParentRun): Generator<LimitFault>
   const one = { ...all, servers: decidingServer(hold, parent) }
   if (measured.carrier === 'connection')
     yield ['restart', 'connection', amend({ keepsData: true }), inject(AIMED.restart(all))]
-  for (const [variant, servers] of restartedTogether(one.servers, setup).entries())
-    yield [`restart ${variant}`, 'forgets', inject(AIMED.restart({ ...all, servers }))]
+  for (const servers of restartedTogether(one.servers, setup))
+    yield [
+      servers === one.servers ? 'restart of one' : 'restart of a majority',
+      'forgets',
+      inject(AIMED.restart({ ...all, servers })),
+    ]
   if (one.servers.length > 0) {
     if (groups.some(({ definition }) => definition.keepsDisk === undefined))
       yield ['lost data', 'forgets', inject(AIMED.emptyRestart(one))]
@@ -110,16 +114,13 @@ function* slowLosses(hold: HoldSite, parent: ParentRun): Generator<LimitFault> {
     ]
 }
 
-/** They rarely show more at a later hold than at the first. */
-const COST = 12
-
 export function* limitMoves(hold: HoldSite, parent: ParentRun): Generator<Move> {
   const { leaseMs, usualMs, fullMs, renewsAfterMs = usualMs, lasts } = parent.times
   const { at } = aimAtHold(hold, parent)
   const move = ([name, seeks, ...edits]: LimitFault, workMs: number, rivalMs: number): Move => ({
     name: 'limit',
-    variant: `${name} ${workMs}`,
-    cost: COST,
+    variant: `${name} ${workMs === fullMs ? 'long' : 'short'}`,
+    cost: FIRST_LEVEL_COST,
     seeks,
     isLeaf: true,
     edits: [endWorkAt(hold, hold.enteredMs + workMs), arrive({ atMs: at + rivalMs }), ...edits],

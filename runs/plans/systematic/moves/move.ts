@@ -6,6 +6,7 @@ import { ownOptionsOf } from '../../../engine/plan/lock-setup.ts'
 import type { ScriptTurn } from '../../../engine/plan/plan.ts'
 import type { StatedOptions } from '../../../engine/plan/service-options.ts'
 import type { Scene, SceneTimes } from '../scene.ts'
+import type { MoveName } from '../situation.ts'
 import type { FixedRun } from '../search/fixed-run.ts'
 import type { AttemptSite, HoldSite, Sites } from '../search/sites.ts'
 
@@ -14,9 +15,9 @@ export type SceneEdit = (scene: Scene) => Scene
 
 /** A fault or a change of the workload, together with the clients that would suffer from it. */
 export interface Move extends Pick<FixedRun, 'seeks' | 'testsWakeUp' | 'only'> {
-  readonly name: string
+  readonly name: MoveName
   /** Tells apart the moves of one name at one site. */
-  readonly variant?: string | number
+  readonly variant?: string | number | undefined
   /** Beyond the first level, it comes so many ranks after the likeliest moves. */
   readonly cost: number
   readonly edits: readonly SceneEdit[]
@@ -55,13 +56,23 @@ export const optionsOf = ({ setup, stated }: SearchedLock, group: ServerGroup) =
 export const errorsOf = (lock: SearchedLock, group: ServerGroup): readonly string[] =>
   group.definition.refusals?.(optionsOf(lock, group)) ?? []
 
-export const moveOf = (name: string, cost: number, ...edits: readonly SceneEdit[]): Move => ({
+export const moveOf = (name: MoveName, cost: number, ...edits: readonly SceneEdit[]): Move => ({
   name,
   cost,
   edits,
 })
 
 export const leaf = (move: Move): Move => ({ ...move, isLeaf: true })
+
+/** These moves rarely show more in a deeper run than in the first level. */
+export const FIRST_LEVEL_COST = 12
+
+/** Such a move, whose run gets no children. */
+export const firstLevelMove = (
+  name: MoveName,
+  variant: string | undefined,
+  ...edits: readonly SceneEdit[]
+): Move => leaf({ ...moveOf(name, FIRST_LEVEL_COST, ...edits), variant })
 
 export const inject =
   (faults: readonly AnyFaultPlan[]): SceneEdit =>

@@ -1,20 +1,20 @@
 /** The moves at a request: each fault that it can meet, and what other clients do right beside it. */
 
-import { isRealCode } from '#algorithms'
 import { majorityOf } from '#sim'
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
-import { isRead } from '../../../engine/requests/traced-requests.ts'
 import { AIMED, refusedWith, stalledAt, stallsIn } from '../../../engine/workloads/aimed-faults.ts'
 import type { FaultAim } from '../../../engine/workloads/aimed-faults.ts'
 import { hasWaiter, holderBeside } from '../search/sites.ts'
 import type { HoldSite, RequestSite } from '../search/sites.ts'
+import type { MoveName } from '../situation.ts'
+import { ownRaces } from './background-moves.ts'
 import {
   amend,
   arrive,
   beyondLease,
   changeJob,
   endWorkAt,
-  errorsOf,
+  firstLevelMove,
   followWith,
   inject,
   leaf,
@@ -24,9 +24,8 @@ import {
   outageMs,
 } from './move.ts'
 import type { Move, ParentRun, SceneEdit } from './move.ts'
-
-/** When a fault begins, in ms after the request is sent. A message takes 1 ms. */
-const [UNSENT, UNDER_WAY, EXECUTED, ANSWERED] = [-0.125, 0.5, 1.5, 2.5]
+import { recoveriesAtRequest } from './recovery-moves.ts'
+import { aimAt, ANSWERED, errorsFor, EXECUTED, UNDER_WAY, UNSENT } from './request-aims.ts'
 
 const RESTART_MAX_MS = 2_500
 
@@ -50,7 +49,7 @@ interface RequestFault {
   readonly keepsData?: true
 }
 
-const REQUEST_FAULTS: Readonly<Record<string, RequestFault>> = {
+const REQUEST_FAULTS: { readonly [Name in MoveName]?: RequestFault } = {
   crash: { fault: 'crash', begins: EXECUTED, cost: 0 },
   pause: { fault: 'pause', begins: EXECUTED, length: 'lease', cost: 1, also: ['shorter'] },
   lost: { fault: 'lost', begins: UNSENT, cost: 1, also: ['idle'] },
@@ -96,13 +95,6 @@ export const FAULT_MOVES = [...Object.keys(REQUEST_FAULTS), 'race', 'refused']
 /** A variant comes so many ranks after its move. */
 const VARIANT_COST = 3
 
-/** It hits all servers that get this kind of request in the call, also if they are asked in turn. */
-const aimAt = (site: RequestSite, afterMs: number, forMs = 0): FaultAim => {
-  const alike = site.attempt.requests.filter(({ kind }) => kind === site.kind)
-  const servers = [...new Set(alike.flatMap(({ sent }) => sent.map(({ to }) => to)))]
-  return { client: site.attempt.client, servers, at: Math.max(0, site.atMs + afterMs), forMs }
-}
-
 /** What a failed attempt leaves behind shows only if its client does not ask again at once. */
 const giveUp = ({ attempt }: RequestSite): readonly SceneEdit[] =>
   attempt.earlier?.turn === attempt.turn ? [] : [changeJob(attempt, { once: true })]
@@ -137,7 +129,7 @@ function* faultMoves(site: RequestSite, parent: ParentRun): Generator<Move> {
   const all = aimAt(site, 0)
   const most = majorityOf(all.servers.length)
   const subsets = all.servers.length > 2 ? [all.servers.slice(most), all.servers.slice(-most)] : []
-  for (const [name, row] of Object.entries(REQUEST_FAULTS)) {
+  for (const [name, row] of Object.entries(REQUEST_FAULTS) as [MoveName, RequestFault][]) {
     const { begins, length = 'none', cost, also = [], keepsData } = row
     const fault: (aim: FaultAim) => ReturnType<typeof refusedWith> = AIMED[row.fault]
     const aim = { ...all, at: Math.max(0, site.atMs + begins), forMs: lengths[length] }
@@ -153,7 +145,7 @@ function* faultMoves(site: RequestSite, parent: ParentRun): Generator<Move> {
     } else yield moveOf(name, cost, ...edits, inject(fault(aim)))
     for (const servers of also.includes('some') ? subsets : []) {
       const move = moveOf(name, cost + VARIANT_COST, ...edits, inject(fault({ ...aim, servers })))
-      yield { ...move, variant: servers.length }
+      yield { ...move, variant: servers.length < most ? 'minority' : 'majority' }
     }
     // A lease that nobody renews ends anyway. Anything else may stay until the next job of its process repairs it.
     if (
@@ -175,77 +167,6 @@ function* faultMoves(site: RequestSite, parent: ParentRun): Generator<Move> {
       const alone = [...settings, ...sufferAlone(site, parent), inject(fault(aim))]
       yield { ...moveOf('alone', cost + VARIANT_COST, ...alone), variant: name }
     }
-  }
-}
-
-const redisErrors = ({ sent: [request] }: RequestSite): readonly string[] => {
-  if (isRead(request)) return ['LOADING']
-  return request.shape.startsWith('evalsha ') ? ['MISCONF', 'NOSCRIPT'] : ['MISCONF']
-}
-
-const sqlErrors = ({ sent: [{ shape }], attempt }: RequestSite): readonly string[] => {
-  const statement = shape.replace(/^query \s*/, '')
-  // These never wait, so no timeout cancels them.
-  if (/^(?:begin|start|rollback|set|autocommit)\b|advisory.unlock/i.test(statement)) return []
-  const hasSnapshot = attempt.requests.some(({ sent }) =>
-    sent.some((one) =>
-      /serializable|repeatable read/i.test(`${one.shape} ${Object(one.body).isolation}`),
-    ),
-  )
-  return [
-    ...(/^(?:commit|end)\b/i.test(statement) ? [] : ['57014']),
-    ...(hasSnapshot ? ['40001'] : []),
-  ]
-}
-
-/** The errors with which a healthy server can refuse this request. A user's service may give any of its own. */
-const errorsFor = (site: RequestSite, parent: ParentRun): readonly string[] => {
-  // In a failover, the servers have other names.
-  const nodeName = site.sent[0].to.replace(/-\d+$/, '')
-  const group = parent.setup.groups.find(({ definition }) => definition.nodeName === nodeName)
-  const possible = group === undefined ? [] : errorsOf(parent, group)
-  if (possible.length === 0) return []
-  if (group?.service === 'redis') return redisErrors(site)
-  return group?.service === 'sql' ? sqlErrors(site) : possible
-}
-
-/** A way in which a request fails, so much later than at its site. */
-type Failure = (laterMs?: number) => SceneEdit
-
-/** The mildest ways in which a request can fail. The libraries of real code hide a lost request by sending it again, so an error takes its place. */
-const failuresOf = (site: RequestSite, parent: ParentRun): readonly Failure[] => {
-  const lost: Failure = (laterMs = 0) => inject(AIMED.lost(aimAt(site, UNSENT + laterMs)))
-  const [error] = errorsFor(site, parent)
-  if (error === undefined) return [lost]
-  const refused: Failure = (laterMs = 0) =>
-    inject(refusedWith(error, aimAt(site, UNDER_WAY + laterMs)))
-  return isRealCode(parent.setup.algorithm) ? [refused] : [lost, refused]
-}
-
-/** As many as code usually tolerates before it gives up. */
-const REPEATED_FAILURES = 5
-
-/** The client gets over a failed request before any rival asks, and then has to keep the lock. */
-const recovery = (site: RequestSite, parent: ParentRun, failure: Failure): Move | undefined => {
-  const { attempt, atMs, phase } = site
-  const { leaseMs, shortMs, fullMs } = parent.times
-  const rivalAt = (ms: number) => arrive({ atMs: atMs + ms, workMs: shortMs })
-  if (phase === 'acquire') {
-    const long = changeJob(attempt, { workMs: fullMs })
-    return moveOf('recovers', 4, long, rivalAt(0.9 * fullMs), failure())
-  }
-  if (phase !== 'renewal') return undefined
-  // A lease lies between two failures, so each of them alone is harmless.
-  const failures = Array.from({ length: REPEATED_FAILURES }, (_, index) => failure(index * leaseMs))
-  const overMs = (REPEATED_FAILURES + 0.5) * leaseMs
-  const long = endWorkAt(attempt as HoldSite, atMs + overMs + leaseMs / 4)
-  return leaf(moveOf('recovers', 8, long, rivalAt(overMs), ...failures))
-}
-
-function* recoveries(site: RequestSite, parent: ParentRun): Generator<Move> {
-  for (const [variant, failure] of failuresOf(site, parent).entries()) {
-    const move = recovery(site, parent, failure)
-    if (move !== undefined) yield { ...move, variant }
   }
 }
 
@@ -272,6 +193,14 @@ function* besideHolder(site: RequestSite, holder: HoldSite, parent: ParentRun): 
   if (site.previous !== undefined) return
   const next = arrive({ atMs: enteredMs + fullMs + 0.3 * leaseMs, workMs: shortMs })
   yield moveOf('gives-up', 2, changeJob(holder, { workMs: fullMs }), ...giveUp(site), next)
+  // The client behind it must not take its departure for the release.
+  const queue = [
+    changeJob(holder, { workMs: fullMs }),
+    arrive({ atMs: atMs + RACE_MS, workMs: shortMs }),
+  ]
+  const crash = inject(AIMED.crash(aimAt(site, 2 * RACE_MS)))
+  yield firstLevelMove('leaves-queue', 'dies', ...queue, crash)
+  yield firstLevelMove('leaves-queue', 'gives up', ...queue, ...giveUp(site))
 }
 
 /** The hold ends while its own request is under way. */
@@ -319,7 +248,10 @@ export function* requestMoves(site: RequestSite, parent: ParentRun): Generator<M
   }
   yield* faultMoves(site, parent)
   yield* stallMoves(site, parent)
-  if (parent.scene.scripts.length === 1) yield* recoveries(site, parent)
+  if (parent.scene.scripts.length === 1) {
+    yield* recoveriesAtRequest(site, parent)
+    yield* ownRaces(site, parent)
+  }
   if (phase === 'acquire' && previous === undefined && parent.scene.scripts.length === 1) {
     // Nothing tells a client without a timeout that its reply will never come.
     const faults = [
@@ -328,6 +260,7 @@ export function* requestMoves(site: RequestSite, parent: ParentRun): Generator<M
     ]
     yield leaf({
       ...moveOf('limit', 12, amend({ keepsData: true }), inject(faults)),
+      variant: 'power loss',
       seeks: 'stuck',
     })
   }

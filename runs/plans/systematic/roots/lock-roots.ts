@@ -53,7 +53,7 @@ export function* lockRoots(
   { voters, asked, sharing }: SeenAlone,
 ): Generator<SearchRoot> {
   const { leaseMs, readyMs: atMs, heldMs, shortMs, usualMs, fullMs, lasts } = lock.times
-  const { sharesProcess, realCode } = lock.setup.algorithm
+  const { sharesProcess, realCode, jobs = [] } = lock.setup.algorithm
   const transaction = realCode?.hooks.transaction
   const [brief, usual] = [
     { atMs, workMs: shortMs },
@@ -72,16 +72,19 @@ export function* lockRoots(
     name: 'alone',
     scene: alone,
     first: { acquire: 'all', work, release: 'all', hold: 'all', end: 'all' },
+    repeated: ['pause', 'recovers', 'then-long'],
   }
   if (lasts)
     yield {
       name: 'alone',
       scene: renewing,
-      first: { renewal: [...FAULT_MOVES, 'recovers', 'work-ends', 'overtaken'] },
+      first: { renewal: [...FAULT_MOVES, 'recovers', 'work-ends', 'overtaken', 'own-race'] },
+      repeated: ['lost'],
     }
   const whileHeld = [
     'work-ends',
     'gives-up',
+    'leaves-queue',
     'overtaken',
     'slow',
     'crash',
@@ -91,7 +94,13 @@ export function* lockRoots(
     'restart',
     'refused',
   ]
-  yield { name: 'waiter', scene: waiting, focus: 1, first: { acquire: whileHeld, hold: ['long'] } }
+  yield {
+    name: 'waiter',
+    scene: waiting,
+    focus: 1,
+    first: { acquire: whileHeld, hold: ['long'] },
+    repeated: ['reply-lost'],
+  }
   const rival = [{ atMs: heldMs + RACE_MS, workMs: usualMs }]
   yield {
     name: 'rivals',
@@ -107,8 +116,14 @@ export function* lockRoots(
     },
     isState: true,
     focus: 1,
-    first: { acquire: ['race', 'stall', 'crash', 'pause'], hold: ['long', 'tie'] },
+    first: { acquire: ['race', 'stall', 'crash', 'pause'], hold: ['long', 'tie'], job: 'all' },
   }
+  if (jobs.length > 0)
+    yield {
+      name: 'overdue',
+      scene: { scripts: [[{ atMs, workMs: 2 * leaseMs }]] },
+      first: { job: 'all' },
+    }
   const servers = realCode?.observed.readReplicas ?? askedReplicas(lock.setup, asked)
   const lagging = AIMED.lag({ client: FIRST, servers, at: 0, forMs: heldMs + 2 * RACE_MS })
   for (const scene of lagging.length > 0 ? [waiting, atOnce] : [])
@@ -117,7 +132,7 @@ export function* lockRoots(
   yield* readerRoots(lock, sharing)
   if (sharesProcess !== true) return
 
-  const [name, isShared] = ['one process', true]
+  const [name, isShared] = ['one process', true] as const
   yield { name, scene: { ...atOnce, isShared } }
   yield {
     name,

@@ -4,16 +4,19 @@ import type { Plan } from '../../../engine/plan/plan.ts'
 import type { TracedRun } from '../../../engine/requests/traced-requests.ts'
 import type { Move, ParentRun, SearchedLock } from '../moves/move.ts'
 import type { Scene } from '../scene.ts'
+import type { MoveName, RootName } from '../situation.ts'
 import type { HoldSite, RequestPhase, RequestSite } from '../search/sites.ts'
 
-export type SiteKind = RequestPhase | 'hold' | 'end'
+export type SiteKind = RequestPhase | 'hold' | 'end' | 'job'
 
 /** A scene to which no single move leads. */
 export interface SearchRoot {
-  readonly name: string
+  readonly name: RootName
   readonly scene: Scene
   /** The moves of the first level, by kind of site. All other pairs compete for the budget. A root without it has no children. */
   readonly first?: { readonly [Kind in SiteKind]?: readonly string[] | 'all' }
+  /** Those for the requests of a successful attempt that are not the first of their kind. */
+  readonly repeated?: readonly MoveName[]
   /** The indexes of the client and the job at whose sites they apply; 0 if left out. */
   readonly focus?: number
   readonly turn?: number

@@ -104,7 +104,16 @@ export const schedulerSearch = (
     times,
     turnAt,
     planOf: (scene) => planWithDue(algorithm, scene, due, options),
-    without: ['idle', 'gives-up', 'after-expiry', 'after-timeouts', 'again-later', 'same-tick'],
+    without: [
+      'idle',
+      'gives-up',
+      'after-expiry',
+      'after-timeouts',
+      'again-later',
+      'same-tick',
+      'then-long',
+      'leaves-queue',
+    ],
     roots: [
       { name: 'brief', scene: { scripts: [[{ atMs, workMs: 1 }]] }, first: {} },
       {
@@ -142,11 +151,11 @@ export const schedulerSearch = (
       const { client } = site.attempt
       // By its step, so that the pause falls between reading the clock and sending the request.
       const before = { node: client, step: site.sent[0].step ?? 1 }
-      for (const afterMs of [1, 2 * latestMsOf(due)]) {
+      for (const [place, afterMs] of [1, 2 * latestMsOf(due)].entries()) {
         const forMs = Math.ceil(edgeAfter(site.atMs) + afterMs - site.atMs)
         for (const [index, at] of [before, site.atMs + 1].entries()) {
           const pause = inject(AIMED.pause({ client, servers: [], at, forMs }))
-          yield { ...moveOf('over-edge', 1 + 2 * index, pause), variant: `${index} ${afterMs}` }
+          yield { ...moveOf('over-edge', 1 + 2 * index, pause), variant: 2 * place + index }
         }
       }
     },

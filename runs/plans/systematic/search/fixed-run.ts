@@ -3,6 +3,7 @@
 import type { EndingName } from '../../../engine/endings/endings.ts'
 import type { Plan } from '../../../engine/plan/plan.ts'
 import type { Detail, DetailOptions, Details } from '../../../engine/runner/details.ts'
+import type { Situation } from '../situation.ts'
 import type { Frontier } from './frontier.ts'
 
 export interface FixedRun {
@@ -10,6 +11,8 @@ export interface FixedRun {
   /** Its rank in the search, and the number of moves from its root; 0 if left out. */
   readonly rank?: number
   readonly depth?: number
+  /** Only in the first level. */
+  readonly situation?: Situation | undefined
   /** Set if it only looks for this limit, and is needless once that is known. */
   readonly seeks?: EndingName | undefined
   /** Set if only these guarantees count in it. */

@@ -42,6 +42,8 @@ export interface Sites {
   readonly attempts: readonly AttemptSite[]
   readonly holds: readonly HoldSite[]
   readonly requests: readonly RequestSite[]
+  /** The requests of the lock's jobs, which belong to no attempt. */
+  readonly ofJobs: readonly TracedRequest[]
 }
 
 /** Owners, times and counters. Replies of 0, 1 and 2 usually choose a branch. */
@@ -106,7 +108,8 @@ export const sitesOf = (run: TracedRun, scene: Scene, turnAt?: (ms: number) => n
       requests.push(site)
     }
   }
-  return { attempts, holds, requests }
+  const ofJobs = run.requests.filter(({ client }) => run.result.setup.nodes.jobs.includes(client))
+  return { attempts, holds, requests, ofJobs }
 }
 
 /** Sorted, because servers in the same state are alike. */
@@ -159,6 +162,11 @@ export const namesOfHold = (hold: HoldSite, { holds }: Sites, origin: string) =>
     origin,
   )
 }
+
+/** The replies of a job decide what it sends next, so they are part of its name. */
+export const namesOfJob = (request: TracedRequest, origin: string) => [
+  `job ${kindOf(request)} ${request.reply?.replaceAll(VALUES, '?')} ${origin}`,
+]
 
 export const namesOfEnd = (attempt: AttemptSite, origin: string) => {
   const last = attempt.requests.at(-1)

@@ -1,17 +1,20 @@
 /** The tree of systematic runs: a child is its parent plus one move at a later site of the parent's trace. Runs are pure, so the move hits. */
 
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
+import { jobMoves } from '../moves/background-moves.ts'
 import { endMoves } from '../moves/end-moves.ts'
 import { holdMoves } from '../moves/hold-moves.ts'
-import { inject } from '../moves/move.ts'
+import { FIRST_LEVEL_COST, inject, leaf } from '../moves/move.ts'
 import type { Move } from '../moves/move.ts'
 import { requestMoves } from '../moves/request-moves.ts'
 import type { SearchRoot, SiteKind, WorkloadSearch } from '../roots/root.ts'
 import type { Scene } from '../scene.ts'
+import { situationOf, situationOfRoot } from '../situation.ts'
+import type { SituationPhase } from '../situation.ts'
 import { RANKS_PER_NAME } from './frontier.ts'
 import type { OfferedRun } from './frontier.ts'
 import type { FixedRun, RunExaminer } from './fixed-run.ts'
-import { historyOf, namesOfEnd, namesOfHold, namesOfRequest, sitesOf } from './sites.ts'
+import { historyOf, namesOfEnd, namesOfHold, namesOfJob, namesOfRequest, sitesOf } from './sites.ts'
 import type { AttemptSite, Sites } from './sites.ts'
 
 interface TreeNode {
@@ -25,7 +28,8 @@ interface TreeNode {
 /** A site with all that the search needs to know of it. */
 interface NamedSite {
   readonly kind: SiteKind
-  readonly attempt: AttemptSite
+  /** Undefined for a request of a job. */
+  readonly attempt?: AttemptSite
   readonly atMs: number
   readonly names: readonly string[]
   moves(): readonly Move[]
@@ -38,6 +42,8 @@ const PAIR_LEVEL = 2
 const CLIENTS_MAX = 6
 /** In a call with more kinds of requests, the first level has only the first and the last ones. */
 const KINDS_MAX = 12
+/** Of the repeated requests of a call, the first level has only the last ones. */
+const REPEATED_MAX = 3
 /** A hold-up is more likely to do harm if it ends at a request that is only sent after a fault. */
 const COST_OF_USUAL_END = 4
 
@@ -48,13 +54,14 @@ const applied = (scene: Scene, { edits, holdUp }: Move): Scene =>
   )
 
 /** The order of the first level. What needs no fault also shows under many, so it comes first. */
-const ORDER = { noFault: 0, likely: 1, rare: 2, timeline: 3, limit: 4 }
+const ORDER = { noFault: 0, likely: 1, rare: 2, timeline: 3, limit: 4, last: 5 }
 const LIKELY_COST_MAX = 3
 /** Beyond this, even a move without a fault is rare: days of work, or a dozen jobs. */
 const USUAL_COST_MAX = 7
 
 const orderOf = (move: Move, parent: Scene): number => {
   if (move.seeks !== undefined) return ORDER.limit
+  if (move.cost === FIRST_LEVEL_COST) return ORDER.last
   const { faults, clocks } = applied(parent, move)
   if (move.cost <= USUAL_COST_MAX && faults === parent.faults && clocks === parent.clocks)
     return ORDER.noFault
@@ -66,22 +73,38 @@ const firstOfEach = <Item>(items: readonly Item[], keyOf: (item: Item) => unknow
   return items.filter((one) => seen.size < seen.add(keyOf(one)).size)
 }
 
-/** The sites of a root that belong to the first level: the first of each name. */
-const firstSites = (
-  sites: readonly NamedSite[],
-  { focus = 0, turn = 0 }: SearchRoot,
-  level: number,
-) => {
-  const own = firstOfEach(
-    sites.filter(({ attempt }) => attempt.who === focus && attempt.turn === turn),
-    ({ names }) => names[level],
+const inFocus = (sites: readonly NamedSite[], { focus = 0, turn = 0 }: SearchRoot) =>
+  sites.filter(
+    ({ attempt }) => attempt === undefined || (attempt.who === focus && attempt.turn === turn),
   )
+
+/** The sites of a root that belong to the first level: the first of each name. */
+const firstSites = (sites: readonly NamedSite[], root: SearchRoot, level: number) => {
+  const own = firstOfEach(inFocus(sites, root), ({ names }) => names[level] ?? names[0])
   return own.filter((site) => {
     const alike = own.filter(({ kind }) => kind === site.kind)
     const index = alike.indexOf(site)
     return Math.min(index, alike.length - 1 - index) < KINDS_MAX / 2
   })
 }
+
+/** The request that takes the lock is often not the first of its kind. Of the renewals, only the second one counts. */
+const repeatedSites = (sites: readonly NamedSite[], root: SearchRoot) => {
+  const own = inFocus(sites, root)
+  const first = firstOfEach(own, ({ names }) => names[0])
+  const repeated = own.filter(
+    (site) => site.attempt?.enteredMs !== undefined && !first.includes(site),
+  )
+  return (['acquire', 'renewal', 'release'] as const).flatMap((phase) => {
+    const all =
+      root.first?.[phase] === undefined ? [] : repeated.filter(({ kind }) => kind === phase)
+    return phase === 'renewal' ? all.slice(0, 1) : all.slice(-REPEATED_MAX)
+  })
+}
+
+/** A pause after the grant is another matter than one before it. */
+const phaseOf = ({ kind, attempt, atMs }: NamedSite): SituationPhase =>
+  kind === 'acquire' && (attempt?.grantedMs ?? Infinity) < atMs ? 'granted' : kind
 
 export class SearchTree {
   private readonly search: WorkloadSearch
@@ -115,7 +138,7 @@ export class SearchTree {
   private playRoot(root: SearchRoot): void {
     const node = { root, scene: root.scene, path: [], sinceMs: -1 }
     const fixed = this.runOf(node, 0)
-    const run = fixed && this.trace(fixed)
+    const run = fixed && this.trace({ ...fixed, situation: situationOfRoot(root.name) })
     if (run === undefined) return
     if (root.first !== undefined)
       this.expandRoot(
@@ -159,19 +182,21 @@ export class SearchTree {
     const { examiner } = this
     const scene = applied(parent.scene, move)
     const node = { root: parent.root, scene, path: [...parent.path, move], sinceMs: site.atMs }
-    const fixed = this.runOf(node, rank)
-    if (fixed === undefined) return
+    const run = this.runOf(node, rank)
+    if (run === undefined) return
+    const situation = rank === 0 ? situationOf(node.root.name, move, phaseOf(site)) : undefined
+    const fixed = { ...run, situation }
     const [kind = ''] = site.names
-    if (site.kind !== 'hold' && site.kind !== 'end')
+    if (site.kind !== 'hold' && site.kind !== 'end' && site.kind !== 'job')
       examiner.kinds.set(kind, this.usualKinds.has(kind))
     const isLeaf =
       move.isLeaf === true || node.path.length === DEPTH_MAX || scene.scripts.length >= CLIENTS_MAX
     if (isLeaf || !examiner.goesDeeper)
       return void examiner.play({ ...fixed, isLeaf: true }, 'facts')
-    const run = this.trace(fixed)
+    const traced = this.trace(fixed)
     // The children of a defect would show it again.
-    if (run === undefined || run.showsDefect || run.result.why === 'event-budget') return
-    const sites = sitesOf(run, scene, this.search.turnAt)
+    if (traced === undefined || traced.showsDefect || traced.result.why === 'event-budget') return
+    const sites = sitesOf(traced, scene, this.search.turnAt)
     const offerChildren = (): void => {
       if (!examiner.goesDeeper) return
       this.shorten(parent, site, move, sites)
@@ -193,7 +218,7 @@ export class SearchTree {
     if (holdUp === undefined) return
     const { fromMs, forMs } = holdUp
     const { left, requests = [] } =
-      sites.attempts.find(({ name }) => name === site.attempt.name) ?? {}
+      sites.attempts.find(({ name }) => name === site.attempt?.name) ?? {}
     const timeoutMs = Math.min(
       ...[left, requests.find(({ atMs }) => atMs > site.atMs)].map((one) => one?.atMs ?? Infinity),
     )
@@ -207,7 +232,7 @@ export class SearchTree {
           : { kind, atMs: atMs - 0.5, isUsual: this.usualKinds.has(kind) },
       ),
       ...sites.holds.map(({ enteredMs, who }) => ({
-        kind: `grant ${who === site.attempt.who}`,
+        kind: `grant ${who === site.attempt?.who}`,
         atMs: enteredMs + RACE_MS / 8,
         isUsual: true,
       })),
@@ -254,6 +279,14 @@ export class SearchTree {
         moves: () =>
           possible([...requestMoves(site, parent), ...(search.atRequest?.(site, parent) ?? [])]),
       })),
+      ...(path.length > 0 || root.first?.job === undefined ? [] : sites.ofJobs).map(
+        (request): NamedSite => ({
+          kind: 'job',
+          atMs: request.atMs,
+          names: namesOfJob(request, origin),
+          moves: () => [...jobMoves(request, parent)],
+        }),
+      ),
     ]
     return all.filter(({ atMs }) => atMs > sinceMs)
   }
@@ -265,18 +298,19 @@ export class SearchTree {
     const named = this.namedSites(node, sites)
     // A race falls between two requests, so each pair of kinds gets one.
     const [ofKinds, ofPairs] = [firstSites(named, root, 0), firstSites(named, root, PAIR_LEVEL)]
+    const repeated = root.repeated === undefined ? [] : repeatedSites(named, root)
     for (const site of named) {
       const wanted = root.first?.[site.kind] ?? []
       const isNew = goesDeeper && this.noveltyOf(site) >= 0
-      for (const move of isNew || ofPairs.includes(site) || ofKinds.includes(site)
-        ? site.moves()
-        : []) {
+      const hasMoves = isNew || [ofPairs, ofKinds, repeated].some((some) => some.includes(site))
+      for (const move of hasMoves ? site.moves() : []) {
         const isFirst =
           (move.name === 'race' ? ofPairs : ofKinds).includes(site) &&
           (wanted === 'all' || wanted.includes(move.name))
-        if (isFirst) {
-          const order = orderOf(move, scene)
-          this.firstLevel.push({ offer: this.offerOf(node, site, move, 0), order })
+        const isRepeated = repeated.includes(site) && root.repeated?.includes(move.name) === true
+        if (isFirst || isRepeated) {
+          const offer = this.offerOf(node, site, isFirst ? move : leaf(move), 0)
+          this.firstLevel.push({ offer, order: isFirst ? orderOf(move, scene) : ORDER.last })
         } else if (isNew)
           this.examiner.frontier.offer(this.offerOf(node, site, move, 1 + move.cost))
       }

@@ -1,0 +1,100 @@
+/** Confirms and explains a situation that has got worse, for `check`, `diff` and the matchers. */
+
+import type { GuaranteeName } from '#checkers'
+import { SimulationError } from '#sim'
+import { isDefect, isRegression } from '../../engine/endings/endings.ts'
+import type { Ending, EndingName } from '../../engine/endings/endings.ts'
+import { given } from '../../engine/plan/defaults.ts'
+import { InputError } from '../../engine/plan/errors.ts'
+import { currentHost } from '../../engine/plan/host.ts'
+import type { Plan } from '../../engine/plan/plan.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
+import { checkersFor } from '../../engine/workloads/index.ts'
+import { diagnose } from '../diagnosis/diagnose.ts'
+import { observe } from '../diagnosis/observe-run.ts'
+import { aspectsIn, GUARANTEES_OF } from '../examine/aspects.ts'
+import type { Aspect } from '../examine/aspects.ts'
+import type { BrokenSituation } from '../examine/situations.ts'
+import { counterexampleOf } from '../shrink/explain.ts'
+import { removeNeedless } from '../shrink/shrink-plan.ts'
+import type { Fails } from '../shrink/shrink-plan.ts'
+import { neighboursOf } from '../shrink/similar-plans.ts'
+import type { Finding } from './answer.ts'
+
+/** A counterexample in a situation that the old version survived. It has no repair, because that of its limit would not undo the edit. */
+export interface WorseSituation extends Finding {
+  /** What has got worse, as a clause: `when the holder is cut off, it used to …`. */
+  readonly worsened: string
+}
+
+/** What is known of the limits of the old version. */
+export interface EarlierLimits {
+  /** Those that its module accepted. */
+  readonly accepts: readonly string[] | undefined
+  /** Those that it had. Only `forgets` and `failover` are needed. */
+  readonly had: readonly (string | undefined)[]
+}
+
+const changeWords = (aspect: Aspect, guarantee: GuaranteeName): string => {
+  if (guarantee === 'ownership')
+    return 'each client used to leave the lock of another alone, and now one ends or renews it'
+  return {
+    data: 'the data used to be safe, and now two clients work on them at once',
+    belief: 'only one client used to believe that it held the lock, and now two do',
+    told: 'the holder used to be told that it had lost the lock, and now it keeps working without being told',
+  }[aspect]
+}
+
+const breaksAspect =
+  (runner: Runner, aspect: Aspect): Fails =>
+  (plan) => {
+    const checkers = checkersFor(runner.algorithm, ...GUARANTEES_OF[aspect])
+    try {
+      return aspectsIn(runner.run(plan, 'facts', { checkers }))[aspect] === 'broken'
+    } catch (error) {
+      if (error instanceof SimulationError || error instanceof InputError) return false
+      throw error
+    }
+  }
+
+/** Whether the owner has chosen to live with a limit that is new. One that was accepted before must not hide anything. */
+const isChosen = ({ algorithm }: Runner, name: EndingName, { accepts, had }: EarlierLimits) =>
+  !isDefect(name) &&
+  algorithm.accepts?.includes(name) === true &&
+  (accepts?.includes(name) !== true || (isRegression(name) && !had.includes(name)))
+
+const explain = (
+  runner: Runner,
+  { situation, aspect }: BrokenSituation,
+  guarantee: GuaranteeName,
+  plan: Plan,
+  ending: Ending | undefined,
+): WorseSituation => ({
+  guarantee,
+  counterexample: counterexampleOf({ runner, guarantee, plan, minimal: false, everyFault: true }),
+  ...given({ ending }),
+  worsened: `${situation.words}, ${changeWords(aspect, guarantee)}`,
+})
+
+/** The first of these runs that is no coincidence, because its neighbours break the same aspect. */
+export const findWorseSituation = (
+  runner: Runner,
+  suspects: readonly BrokenSituation[],
+  earlier: EarlierLimits,
+): WorseSituation | undefined =>
+  currentHost().guarded(() => {
+    for (const suspect of suspects) {
+      const fails = breaksAspect(runner, suspect.aspect)
+      if (!neighboursOf(suspect.plan).every(fails)) continue
+      // With other times, the plan could become the known failure that the old version has, too.
+      const { plan } = removeNeedless(runner, suspect.plan, fails)
+      const guarantee = GUARANTEES_OF[suspect.aspect].find(
+        (one) => observe({ runner, guarantee: one }, plan).verdict === 'violated',
+      )
+      if (guarantee === undefined) continue
+      const ending = diagnose({ runner, guarantee }, plan)?.ending
+      if (ending === undefined || !isChosen(runner, ending.name, earlier))
+        return explain(runner, suspect, guarantee, plan, ending)
+    }
+    return undefined
+  })

@@ -1,0 +1,54 @@
+/** What a run shows about its situation, in three aspects. */
+
+import type { GuaranteeName } from '#checkers'
+import { holdRecordsAt } from '../../engine/endings/hold-records.ts'
+import type { HoldRecord } from '../../engine/endings/hold-records.ts'
+import { leaseOf } from '../../engine/run/resolve-plan.ts'
+import type { RunWithFacts } from '../../engine/run/run-plan.ts'
+import { isUnrecoverable } from '../shrink/unrecoverable.ts'
+
+/**
+ * The worst first: the data are safe, only one client believes that it holds the lock, and a holder is told of its loss. Waits are not
+ * among them, because they depend on polling and timeouts, which harmless edits change.
+ */
+export const ASPECTS = ['data', 'belief', 'told'] as const
+
+export type Aspect = (typeof ASPECTS)[number]
+
+/** The guarantees whose violation shows that an aspect is broken. */
+export const GUARANTEES_OF: Readonly<Record<Aspect, readonly GuaranteeName[]>> = {
+  data: ['exclusion/effect', 'ownership'],
+  belief: ['exclusion/belief'],
+  told: ['exclusion/belief'],
+}
+
+/** `lucky`: nothing was violated, but only the timing prevented it. An aspect that the run did not test is left out. */
+export type AspectOutcomes = { readonly [One in Aspect]?: 'held' | 'lucky' | 'broken' | undefined }
+
+export const aspectsIn = ({ result, facts }: RunWithFacts): AspectOutcomes => {
+  const { algorithm, plan, landed, verdicts } = result
+  if (isUnrecoverable(plan, landed)) return {}
+  const attempts = [...holdRecordsAt(facts, Infinity).values()]
+  const holds = attempts.filter((one) => one.enteredMs !== undefined && one.isCrashed !== true)
+  type End = (hold: HoldRecord) => number
+  const workEnd: End = ({ releasingMs = 0 }) => releasingMs
+  const lostBefore = (endOf: End) =>
+    holds.filter((one) => (one.revoked?.atMs ?? Infinity) < endOf(one))
+  /** Whether a holder was without its grant while a rival asked. */
+  const isExposed = (endOf: End): boolean =>
+    lostBefore(endOf).some((hold) =>
+      attempts.some(({ client, askedMs }) => client !== hold.client && askedMs < endOf(hold)),
+    )
+  const outcomeOf = (aspect: Aspect, endOf: End) => {
+    const own = verdicts.filter(({ guarantee }) => GUARANTEES_OF[aspect].includes(guarantee))
+    if (own.some(({ verdict }) => verdict === 'violated')) return 'broken'
+    if (!own.some(({ verdict }) => verdict === 'held')) return undefined
+    return isExposed(endOf) ? 'lucky' : 'held'
+  }
+  const belief = outcomeOf('belief', (one) => one.toldMs ?? workEnd(one))
+  const leaseMs = leaseOf(algorithm, plan.parameters)
+  const hadTime = lostBefore((one) => workEnd(one) - leaseMs)
+  const untold = belief === 'broken' ? 'broken' : 'lucky'
+  const told = hadTime.every(({ toldMs }) => toldMs !== undefined) ? 'held' : untold
+  return { data: outcomeOf('data', workEnd), belief, told: hadTime.length > 0 ? told : undefined }
+}

@@ -1,0 +1,69 @@
+/** What has held in each situation of the first level, and what is broken. Versions are compared by this, because a plan fits only one. */
+
+import type { Plan } from '../../engine/plan/plan.ts'
+import type { FixedRun } from '../../plans/systematic/search/fixed-run.ts'
+import type { Situation } from '../../plans/systematic/situation.ts'
+import { ASPECTS } from './aspects.ts'
+import type { Aspect, AspectOutcomes } from './aspects.ts'
+
+/** What a record keeps. */
+export interface HeldSituations {
+  /** The declared lease, with which the times of all scenes scale. */
+  readonly leaseMs: number
+  /** By name, the aspects that held in every run which tested them: `data belief`. */
+  readonly situations: Readonly<Record<string, string>>
+}
+
+/** A run in which an aspect is broken. */
+export interface BrokenSituation {
+  readonly situation: Situation
+  readonly aspect: Aspect
+  readonly plan: Plan
+}
+
+export interface SituationResults extends HeldSituations {
+  readonly broken: readonly BrokenSituation[]
+}
+
+/** Without a fault, no limit excuses a failure, so the names of defects already tell versions apart. */
+export const isCompared = ({ situation, plan, only }: FixedRun): boolean =>
+  situation !== undefined && plan.faults.length > 0 && only !== 'liveness'
+
+export class SituationLog {
+  private readonly held = new Map<string, Map<Aspect, boolean>>()
+  private readonly broken: BrokenSituation[] = []
+
+  add({ situation, plan }: FixedRun, outcomes: AspectOutcomes): void {
+    if (situation === undefined) return
+    const held = this.held.get(situation.name) ?? new Map<Aspect, boolean>()
+    this.held.set(situation.name, held)
+    for (const aspect of ASPECTS) {
+      const outcome = outcomes[aspect]
+      if (outcome !== undefined) held.set(aspect, outcome === 'held' && held.get(aspect) !== false)
+      if (outcome === 'broken') this.broken.push({ situation, aspect, plan })
+    }
+  }
+
+  results(leaseMs: number): SituationResults {
+    const lines = [...this.held]
+      .map(([name, held]) => [name, ASPECTS.filter((one) => held.get(one)).join(' ')] as const)
+      .filter(([, aspects]) => aspects !== '')
+      .sort(([one], [other]) => (one < other ? -1 : 1))
+    return { leaseMs, situations: Object.fromEntries(lines), broken: this.broken }
+  }
+}
+
+/** The runs that break what held before: the worst aspect first, and then in the order of the search. */
+export const newlyBroken = (
+  { situations }: HeldSituations,
+  { broken }: SituationResults,
+): readonly BrokenSituation[] =>
+  ASPECTS.flatMap((aspect) =>
+    broken.filter(
+      (one) => one.aspect === aspect && situations[one.situation.name]?.includes(aspect) === true,
+    ),
+  )
+
+/** Scenes scale with the lease and timeouts do not, so with another lease a situation is no longer quite the same. */
+export const leaseChangeNote = (worsened: string): string =>
+  `the lease has changed, so this may be a coincidence: ${worsened}`
