@@ -55,6 +55,8 @@ const verdicts = v.object({
     ),
     {},
   ),
+  /** The default values of its numeric parameters, by which `check` recognises tuning. */
+  defaults: v.exactOptional(v.record(v.string(), v.number('a number'), 'numbers by name')),
   /** What was stated about its servers with `--service`. */
   service: v.exactOptional(statedSchema),
   /** The verdict on each guarantee. */

@@ -38,6 +38,7 @@ import { withLimitViolations } from './limit-verdicts.ts'
 import { excuseByUpdate, findsMoreNote, hasNewFixedRuns, lacksDigests } from './older-record.ts'
 import { isOnlyRarer, rarerNote } from './other-runs.ts'
 import { compareSituations } from './situation-differences.ts'
+import { excuseByTuning, isTuned } from './tuning.ts'
 import { withinRecord } from './within-record.ts'
 
 const casesOf = (
@@ -162,10 +163,9 @@ const compared = (
     (one) => task.hasOnlyOtherRuns && record && isOnlyRarer(record, cases, one),
   )
   const differences = all.filter((one) => !rarer.includes(one))
-  // A new defect also shows in situations, and its counterexample says more.
-  const situations = differences.some(({ ending }) => isDefect(ending))
-    ? undefined
-    : compareSituations(runner, task, examined)
+  // A new defect also shows in situations, and its counterexample says more. After tuning, it may turn out to be old.
+  const hasDefect = differences.some(({ ending }) => isDefect(ending)) && !isTuned(algorithm, task)
+  const situations = hasDefect ? undefined : compareSituations(runner, task, examined)
   return {
     differences: [...(situations?.differences ?? []), ...differences],
     notes: [
@@ -305,5 +305,6 @@ const checkLock = (runner: Runner, task: LockTask): LockCheck => {
 export const checkTask: WorkerTask<LockTask, LockCheck> = {
   module: import.meta.url,
   name: 'checkTask',
-  work: checkLock,
+  work: (runner, task) =>
+    excuseByTuning(runner, task, checkLock(runner, task), (other) => checkLock(runner, other)),
 }

@@ -22,6 +22,7 @@ import type { Budget, Case, Rechecked } from './differences.ts'
 import { examinationToRecord } from './examined-differences.ts'
 import { namesToRecord } from './named-differences.ts'
 import type { EndingCase } from './named-differences.ts'
+import { defaultsOf } from './tuning.ts'
 
 /** The new results that `--update` writes. */
 export interface LockUpdate {
@@ -104,6 +105,7 @@ export const updateOf = (
   { cases, endings, examined }: LockResults,
 ): LockUpdate => {
   const added = addedOf(cases, endings)
+  const defaults = defaultsOf(runner.algorithm)
   // A systematic run may violate a guarantee that none of the fresh runs did.
   const verdictOf = ({ guarantee, now }: Case): VerdictName =>
     added.some((one) => one.guarantee === guarantee) ? 'violated' : now
@@ -112,6 +114,7 @@ export const updateOf = (
       ...budgetToRecord(budget),
       guarantees: Object.fromEntries(cases.map((one) => [one.guarantee, verdictOf(one)])),
       endings: [...namesToRecord(endings)],
+      ...(Object.keys(defaults).length > 0 && { defaults }),
       ...examinationToRecord(runner.algorithm, examined),
     },
     ...updatedFiles(files, (guarantee, plan) => shrunk(runner, guarantee, plan)),

@@ -8,6 +8,7 @@ import { given } from '../../engine/plan/defaults.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { currentHost } from '../../engine/plan/host.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
+import { leaseOf } from '../../engine/run/resolve-plan.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
 import { checkersFor } from '../../engine/workloads/index.ts'
 import { diagnose } from '../diagnosis/diagnose.ts'
@@ -85,7 +86,8 @@ export const findWorseSituation = (
   currentHost().guarded(() => {
     for (const suspect of suspects) {
       const fails = breaksAspect(runner, suspect.aspect)
-      if (!neighboursOf(suspect.plan).every(fails)) continue
+      const leaseMs = leaseOf(runner.algorithm, suspect.plan.parameters)
+      if (!neighboursOf(suspect.plan, leaseMs).every(fails)) continue
       // With other times, the plan could become the known failure that the old version has, too.
       const { plan } = removeNeedless(runner, suspect.plan, fails)
       const guarantee = GUARANTEES_OF[suspect.aspect].find(

@@ -34,9 +34,19 @@ export const aspectsIn = ({ result, facts }: RunWithFacts): AspectOutcomes => {
   const workEnd: End = ({ releasingMs = 0 }) => releasingMs
   const lostBefore = (endOf: End) =>
     holds.filter((one) => (one.revoked?.atMs ?? Infinity) < endOf(one))
+  // A holder may also take an expired lock again. While a server is only down, nobody else can.
+  const hadGap = ({ name, enteredMs = 0 }: HoldRecord, untilMs: number): boolean =>
+    facts.some(
+      (one) =>
+        one.kind === 'service-revoked' &&
+        one.cause === 'expired' &&
+        one.hold === name &&
+        enteredMs < one.atMs &&
+        one.atMs < untilMs,
+    )
   /** Whether a holder was without its grant while a rival asked. */
   const isExposed = (endOf: End): boolean =>
-    lostBefore(endOf).some((hold) =>
+    [...lostBefore(endOf), ...holds.filter((one) => hadGap(one, endOf(one)))].some((hold) =>
       attempts.some(({ client, askedMs }) => client !== hold.client && askedMs < endOf(hold)),
     )
   const outcomeOf = (aspect: Aspect, endOf: End) => {

@@ -2,12 +2,13 @@
 
 import { faults as faultKinds, numberedNames, pickMs, pickOne, randomChoice } from '#sim'
 import type { AnyFaultPlan, FactKind, FaultPlan, Moment, Stream } from '#sim'
+import { given } from '../../engine/plan/defaults.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { isClient, numberOfNode } from '../../engine/plan/lock-setup.ts'
 import { longestWorkMs, withEachWork } from '../../engine/plan/work.ts'
 import { leaseOf } from '../../engine/run/resolve-plan.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
-import { startsOf, withStarts } from './starts.ts'
+import { startsOf, withScripts, withStarts } from './starts.ts'
 import { withLengths } from './simpler-faults.ts'
 import { renamed } from './node-names.ts'
 import { retimed } from './retimed.ts'
@@ -33,9 +34,30 @@ export const scaledFault = (fault: AnyFaultPlan, by: number): AnyFaultPlan => {
   }
 }
 
-/** The factors for the lengths of faults, and for the time between two attempts. */
+/** A plan whose faults, clock offsets, starts and work are so many times as long. */
+export const scaledPlan = (plan: Plan, by: number): Plan => {
+  const scale = (ms: number): number => Math.round(ms * by)
+  const clocks = Object.entries(plan.clocks).map(
+    ([node, clock]) => [node, { ...clock, offsetMs: scale(clock.offsetMs) }] as const,
+  )
+  const scaled = {
+    ...plan,
+    faults: plan.faults.map((fault) => scaledFault(fault, by)),
+    clocks: Object.fromEntries(clocks),
+    workload: withEachWork(plan.workload, scale),
+  }
+  const scripts = plan.workload.scripts?.map((jobs) =>
+    jobs.map((job) => ({
+      ...job,
+      ...given({ atMs: job.atMs && scale(job.atMs), workMs: job.workMs && scale(job.workMs) }),
+    })),
+  )
+  return withScripts(withStarts(scaled, startsOf(plan).map(scale)), scripts)
+}
+
+/** The factors for the lengths of faults, and for the time between two attempts. The first is as far as tuning usually moves a timeout. */
 const NEIGHBOURS = [
-  [0.9, 1],
+  [0.75, 1],
   [1.1, 1],
   [0.95, 0.7],
   [1.05, 1.3],
@@ -43,13 +65,20 @@ const NEIGHBOURS = [
 
 export const NEIGHBOUR_COUNT = NEIGHBOURS.length
 
+/** A fault that is meant to outlast the lease stays at least so many leases long. */
+const BEYOND_LEASE = 1.15
+
 /** The neighbours of a systematic run. Its seed and the start of each fault stay, because the faults would otherwise miss their requests. */
-export const neighboursOf = (plan: Plan): readonly Plan[] =>
-  NEIGHBOURS.map(([length, polling]) => ({
+export const neighboursOf = (plan: Plan, leaseMs: number): readonly Plan[] => {
+  const leastMs = (ms: number): number => (ms > BEYOND_LEASE * leaseMs ? BEYOND_LEASE * leaseMs : 0)
+  return NEIGHBOURS.map(([length, polling]) => ({
     ...plan,
     workload: { ...plan.workload, retryMs: Math.ceil(plan.workload.retryMs * polling) },
-    faults: plan.faults.map((fault) => withLengths(fault, (ms) => Math.round(ms * length))),
+    faults: plan.faults.map((fault) =>
+      withLengths(fault, (ms) => Math.round(Math.max(ms * length, leastMs(ms)))),
+    ),
   }))
+}
 
 /** The plan with each of so many seeds. */
 export const reseeded = (plan: Plan, count: number, from = 0): readonly Plan[] =>
@@ -173,6 +202,8 @@ export function* jittered(plan: Plan, count: number, spreadMs = 2): Generator<Pl
 const STEPS = [1, -1, 2, -2, 3, -3, 4, -4]
 /** After an edit of a TTL, other faults and other work count as long. */
 const SCALES = [0.5, 2, 4]
+/** A smallest plan only just fails, so a slightly longer lease is enough to survive it. */
+const SLIGHTLY_LONGER = 1.25
 const AFTER_EDIT = { seeds: 16, jittered: 64 }
 
 const faultsNear = (fault: AnyFaultPlan): readonly AnyFaultPlan[] => {
@@ -208,7 +239,9 @@ export const plansAfterEdit = (plan: Plan, leaseMs: number): readonly Plan[] => 
       name === 'nth' && value === 1 ? undefined : value,
     )
   const seen = new Set([textOf(plan)])
-  return [...moved, ...scaled, ...drawn].filter(
+  const longer = scaledPlan(plan, SLIGHTLY_LONGER)
+  const isShort = faults.length === 0 || longestWorkMs(longer.workload) < leaseMs
+  return [...moved, ...scaled, ...drawn, ...(isShort ? [longer] : [])].filter(
     (one) => !seen.has(textOf(one)) && seen.add(textOf(one)),
   )
 }

@@ -8,7 +8,7 @@ import { holdRecordsAt } from '../../engine/endings/hold-records.ts'
 import type { HoldRecord } from '../../engine/endings/hold-records.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import type { LockSetup, MeasuredLock } from '../../engine/plan/lock-setup.ts'
-import { hasOwnService, isPlainLock } from '../../engine/plan/lock-setup.ts'
+import { hasOwnService, isPlainLock, workMaxMsOf } from '../../engine/plan/lock-setup.ts'
 import { effectOf } from '../../engine/requests/deciding-requests.ts'
 import type { TracedRun } from '../../engine/requests/traced-requests.ts'
 import { AIMED } from '../../engine/workloads/aimed-faults.ts'
@@ -105,6 +105,24 @@ const killedAt = (trace: TraceScene, { leaseMs, readyMs }: SceneTimes, atMs: num
   return { entryMs, leaseMs: isWithProcess ? 0 : Number(lastedMs.toPrecision(2)) }
 }
 
+/** So many holders are killed between two sweeps. */
+const SWEEP_SAMPLES = 8
+
+/** If a job removes old locks, a lease ends at the next sweep. One sample would depend on where in the period its holder dies. */
+const leasesAt = (trace: TraceScene, times: SceneTimes, setup: LockSetup, atMs: number) => {
+  const first = killedAt(trace, times, atMs)
+  const { leaseMs } = first
+  if (setup.algorithm.jobs === undefined || typeof leaseMs !== 'number' || leaseMs === 0)
+    return { ...first, longestMs: undefined }
+  const periodMs = setup.leaseMs - Math.min(setup.leaseMs, workMaxMsOf(setup)) || setup.leaseMs
+  const all = Array.from({ length: SWEEP_SAMPLES }, (_, index) => {
+    const laterMs = Math.round((index * periodMs) / SWEEP_SAMPLES)
+    const later = { ...times, readyMs: times.readyMs + laterMs }
+    return (index === 0 ? leaseMs : killedAt(trace, later, atMs + laterMs).leaseMs) ?? leaseMs
+  })
+  return { ...first, leaseMs: Math.min(...all), longestMs: Math.max(...all) }
+}
+
 const lossIn = (long: TracedRun) => {
   if (areReaders(long)) return undefined
   const { enteredMs = 0, toldMs = Infinity, releasingMs, isCrashed } = holdOf(long, FIRST) ?? {}
@@ -183,7 +201,7 @@ export const measureProfile = (
     scripts: [[{ atMs: readyMs, workMs: longWorkMs }], [{ atMs: heldMs, workMs: shortMs }]],
     polls: POLLS / 2,
   })
-  const killed = killedAt(trace, times, heldMs)
+  const killed = leasesAt(trace, times, setup, heldMs)
   const renewals = measured.renewal === 'none' ? [] : renewalsIn(long)
   const first =
     renewals.find((one) => effectOf(one) !== 'none') ?? (setup.renews ? renewals[0] : undefined)
@@ -193,7 +211,8 @@ export const measureProfile = (
       realCode?.observed.whyOutlastsRuns === undefined
         ? (realCode?.observed.measuredLeaseMs ?? killed.leaseMs)
         : setup.ttlMs,
-    renewedLeaseMs: first && killedAt(trace, times, first.atMs + RACE_MS / 2).leaseMs,
+    renewedLeaseMs: first && leasesAt(trace, times, setup, first.atMs + RACE_MS / 2).leaseMs,
+    longestLeaseMs: killed.longestMs,
     renewsAfterMs: first && rounded(first.atMs - enteredMs),
     lostAfterMs: lossIn(long),
     afterReleaseMs: entryAfter(released, releasedMs),

@@ -12,6 +12,8 @@ export const profileSchema = v.object({
   firstLeaseMs: measured,
   /** The same if it is killed after a renewal. */
   renewedLeaseMs: measured,
+  /** If a job removes old locks: how long the lock lasts if its holder just misses a sweep. The other leases are then the shortest. */
+  longestLeaseMs: measured,
   /** The time from the grant to the first renewal. */
   renewsAfterMs: v.exactOptional(v.number('a number of ms')),
   /** The length of the long job. */
@@ -112,6 +114,10 @@ export const profileChanges = (
     ...change(
       'changed',
       timeChange('the lease after a renewal', before.renewedLeaseMs, after.renewedLeaseMs),
+    ),
+    ...change(
+      'changed',
+      timeChange('the longest time until a sweep', before.longestLeaseMs, after.longestLeaseMs),
     ),
     ...change(
       'note',

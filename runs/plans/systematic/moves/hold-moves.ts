@@ -1,7 +1,7 @@
 /** The moves at a hold: other work, and faults that hit its client or its servers. */
 
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
-import { isPlainLock, STORE } from '../../../engine/plan/lock-setup.ts'
+import { isPlainLock, STORE, workMaxMsOf } from '../../../engine/plan/lock-setup.ts'
 import { WORK_FAILURES } from '../../../engine/plan/plan.ts'
 import { AIMED, refusedWith, slowCommits } from '../../../engine/workloads/aimed-faults.ts'
 import { nodesOf } from '../../scenarios/scenario.ts'
@@ -24,6 +24,12 @@ import {
 import type { Move, ParentRun } from './move.ts'
 import { recoveriesAtHold } from './recovery-moves.ts'
 
+/** The rival has the lock when such work ends. A sweeper may let it in well before the declared lease is over. */
+const tooLongMs = ({ setup, times: { leaseMs, usualMs } }: ParentRun): number =>
+  setup.algorithm.jobs === undefined
+    ? 1.4 * leaseMs
+    : Math.max(1.15 * leaseMs, Math.min(1.4 * leaseMs, workMaxMsOf(setup) + 0.9 * usualMs))
+
 function* otherWork(hold: HoldSite, parent: ParentRun): Generator<Move> {
   const { leaseMs, shortMs, usualMs, fullMs, endlessMs, lasts } = parent.times
   const { at } = aimAtHold(hold, parent)
@@ -31,7 +37,7 @@ function* otherWork(hold: HoldSite, parent: ParentRun): Generator<Move> {
   yield moveOf('long', 0, changeJob(hold, { workMs: fullMs }), arrive({ atMs: at + usualMs / 3 }))
   // Only the rules for plain locks tell long work from a lease that is not renewed.
   if (isPlainLock(parent.measured))
-    yield moveOf('too-long', 4, changeJob(hold, { workMs: 1.4 * leaseMs }), rival)
+    yield moveOf('too-long', 4, changeJob(hold, { workMs: tooLongMs(parent) }), rival)
   if (lasts && endlessMs > fullMs && parent.scene.scripts.length === 1) {
     const last = arrive({ atMs: at + endlessMs - leaseMs, workMs: shortMs })
     yield leaf(moveOf('endless', 8, changeJob(hold, { workMs: endlessMs }), last))
