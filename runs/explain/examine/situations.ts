@@ -63,7 +63,3 @@ export const newlyBroken = (
       (one) => one.aspect === aspect && situations[one.situation.name]?.includes(aspect) === true,
     ),
   )
-
-/** Scenes scale with the lease and timeouts do not, so with another lease a situation is no longer quite the same. */
-export const leaseChangeNote = (worsened: string): string =>
-  `the lease has changed, so this may be a coincidence: ${worsened}`

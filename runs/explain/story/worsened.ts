@@ -7,6 +7,10 @@ import { capitalised } from './wording.ts'
 
 export const worsenedSentence = (worsened: string): string => `${capitalised(worsened)}.`
 
+/** Scenes scale with the lease and timeouts do not, so with another lease a situation is no longer quite the same. */
+export const leaseChangeNote = (worsened: string): string =>
+  `the lease has changed, so this may be a coincidence: ${worsened}`
+
 /** Such a run may end like a known limitation. It is none, and the repair for that limitation would not undo the edit. */
 export const asRegression = <One extends Failure>(failure: One, worsened: string | undefined) =>
   worsened === undefined || isDefect(failure.ending?.name)

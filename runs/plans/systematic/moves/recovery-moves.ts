@@ -18,13 +18,17 @@ import {
 } from './move.ts'
 import type { Move, ParentRun, SceneEdit } from './move.ts'
 import { aimAt, failuresOf, UNDER_WAY, UNSENT } from './request-aims.ts'
-import type { Failure } from './request-aims.ts'
+import type { RequestFailure } from './request-aims.ts'
 
 /** As many as code usually tolerates before it gives up. */
 const REPEATED_FAILURES = 5
 
 /** The client gets over a failed request before any rival asks. */
-const recovery = (site: RequestSite, parent: ParentRun, failure: Failure): Move | undefined => {
+const recovery = (
+  site: RequestSite,
+  parent: ParentRun,
+  failure: RequestFailure,
+): Move | undefined => {
   const { attempt, atMs, phase } = site
   const { leaseMs, shortMs, fullMs } = parent.times
   const rivalAt = (ms: number) => arrive({ atMs: atMs + ms, workMs: shortMs })

@@ -63,14 +63,14 @@ export const errorsFor = ({ sent: [request], attempt }: RequestSite, parent: Par
   )
 
 /** A way in which a request fails, so much later than at its site. */
-export type Failure = (laterMs?: number) => SceneEdit
+export type RequestFailure = (laterMs?: number) => SceneEdit
 
 /** The mildest ways in which a request can fail. The libraries of real code hide a lost request by sending it again, so an error takes its place. */
-export const failuresOf = (site: RequestSite, parent: ParentRun): readonly Failure[] => {
-  const lost: Failure = (laterMs = 0) => inject(AIMED.lost(aimAt(site, UNSENT + laterMs)))
+export const failuresOf = (site: RequestSite, parent: ParentRun): readonly RequestFailure[] => {
+  const lost: RequestFailure = (laterMs = 0) => inject(AIMED.lost(aimAt(site, UNSENT + laterMs)))
   const [error] = errorsFor(site, parent)
   if (error === undefined) return [lost]
-  const refused: Failure = (laterMs = 0) =>
+  const refused: RequestFailure = (laterMs = 0) =>
     inject(refusedWith(error, aimAt(site, UNDER_WAY + laterMs)))
   return isRealCode(parent.setup.algorithm) ? [refused] : [lost, refused]
 }
