@@ -8,7 +8,7 @@ import { NO_FAULT } from '../../explain/diagnosis/defect-keys.ts'
 import { defectsOnlyIn } from '../../explain/examine/examined.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
 import { newlyBroken } from '../../explain/examine/situations.ts'
-import type { BrokenSituation } from '../../explain/examine/situations.ts'
+import type { SuspectSituation } from '../../explain/examine/situations.ts'
 import type { EarlierLimits } from '../../explain/answer/worse-situation.ts'
 import { longWorkChange } from '../../plans/systematic/profile.ts'
 import {
@@ -35,9 +35,11 @@ export interface SuspectGroup {
   readonly own?: FailingRun | undefined
   /** A systematic run with a failure that the other version does not have in any. */
   readonly fixed?: FailingRun
+  /** Whether the lock of a dead holder ends in the other version, so that a missing renewal would have done harm there, too. */
+  readonly otherExpires?: boolean
   /** The runs of the new version that break what held in their situation. */
   readonly situations?: {
-    readonly broken: readonly BrokenSituation[]
+    readonly broken: readonly SuspectSituation[]
     readonly had: EarlierLimits['had']
     readonly isOtherLease: boolean
   }
@@ -107,6 +109,8 @@ const newLongWork = ({ before, after }: DiffEvidence['examined']): readonly Fail
   return lost === undefined || isNew === undefined ? [] : [{ ...lost, key: NO_FAULT }]
 }
 
+const expires = ({ profile }: Examined): boolean => typeof profile?.afterCrashMs === 'number'
+
 const groupsOfFixedRuns = ({ examined }: DiffEvidence, failing: Side): readonly SuspectGroup[] =>
   [
     ...defectsOnlyIn(examined[failing], examined[otherSide(failing)]),
@@ -116,6 +120,7 @@ const groupsOfFixedRuns = ({ examined }: DiffEvidence, failing: Side): readonly 
     about: fixed.ending ?? fixed.guarantee,
     ending: fixed.ending,
     fixed,
+    otherExpires: expires(examined[otherSide(failing)]),
     suspects: [],
   }))
 

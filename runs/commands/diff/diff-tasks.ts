@@ -123,7 +123,10 @@ const explainGroup = (
       ...given({ key }),
       byName,
     }
-    const wasHidden = ending === 'not-renewed' && stopsRenewing(contrastIn(guarantee), [plan])
+    const wasHidden =
+      ending === 'not-renewed' &&
+      group.otherExpires !== true &&
+      stopsRenewing(contrastIn(guarantee), [plan])
     return wasHidden ? { ...found, wasHidden } : found
   }
   if (own !== undefined) {

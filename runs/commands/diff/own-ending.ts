@@ -42,8 +42,7 @@ export const stopsRenewing = (
       planForVersion(other.algorithm, plan, asked),
     )
     return [...holdRecordsAt(facts, Infinity).values()].some(
-      ({ releasingMs = 0, renewedMs = Infinity, revoked }) =>
-        revoked?.cause !== 'expired' && releasingMs - renewedMs > leaseMs,
+      ({ releasingMs = 0, renewedMs = Infinity }) => releasingMs - renewedMs > leaseMs,
     )
   })
 

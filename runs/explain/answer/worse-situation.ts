@@ -15,7 +15,7 @@ import { diagnose } from '../diagnosis/diagnose.ts'
 import { observe } from '../diagnosis/observe-run.ts'
 import { aspectsIn, GUARANTEES_OF } from '../examine/aspects.ts'
 import type { Aspect } from '../examine/aspects.ts'
-import type { BrokenSituation } from '../examine/situations.ts'
+import type { SuspectSituation } from '../examine/situations.ts'
 import { counterexampleOf } from '../shrink/explain.ts'
 import { removeNeedless } from '../shrink/shrink-plan.ts'
 import type { Fails } from '../shrink/shrink-plan.ts'
@@ -36,13 +36,19 @@ export interface EarlierLimits {
   readonly had: readonly (string | undefined)[]
 }
 
-const changeWords = (aspect: Aspect, guarantee: GuaranteeName): string => {
+const changeWords = (
+  { situation, aspect, wasTold }: SuspectSituation,
+  guarantee: GuaranteeName,
+): string => {
+  const holder = situation.words.startsWith('when the holder') ? 'it' : 'the holder'
   if (guarantee === 'ownership')
     return 'each client used to leave the lock of another alone, and now one ends or renews it'
+  if (aspect === 'belief' && wasTold)
+    return `${holder} used to learn in time that it had lost the lock, and now it keeps working`
   return {
     data: 'the data used to be safe, and now two clients work on them at once',
     belief: 'only one client used to believe that it held the lock, and now two do',
-    told: 'the holder used to be told that it had lost the lock, and now it keeps working without being told',
+    told: `${holder} used to be told that it had lost the lock, and now it keeps working without being told`,
   }[aspect]
 }
 
@@ -66,7 +72,7 @@ const isChosen = ({ algorithm }: Runner, name: EndingName, { accepts, had }: Ear
 
 const explain = (
   runner: Runner,
-  { situation, aspect }: BrokenSituation,
+  suspect: SuspectSituation,
   guarantee: GuaranteeName,
   plan: Plan,
   ending: Ending | undefined,
@@ -74,13 +80,13 @@ const explain = (
   guarantee,
   counterexample: counterexampleOf({ runner, guarantee, plan, minimal: false, everyFault: true }),
   ...given({ ending }),
-  worsened: `${situation.words}, ${changeWords(aspect, guarantee)}`,
+  worsened: `${suspect.situation.words}, ${changeWords(suspect, guarantee)}`,
 })
 
 /** The first of these runs that is no coincidence, because its neighbours break the same aspect. */
 export const findWorseSituation = (
   runner: Runner,
-  suspects: readonly BrokenSituation[],
+  suspects: readonly SuspectSituation[],
   earlier: EarlierLimits,
 ): WorseSituation | undefined =>
   currentHost().guarded(() => {

@@ -55,7 +55,11 @@ export const aspectsIn = ({ result, facts }: RunWithFacts): AspectOutcomes => {
     if (!own.some(({ verdict }) => verdict === 'held')) return undefined
     return isExposed(endOf) ? 'lucky' : 'held'
   }
-  const belief = outcomeOf('belief', (one) => one.toldMs ?? workEnd(one))
+  const beliefEnd: End = (one) => one.toldMs ?? workEnd(one)
+  // A holder that was told before its grant ended has passed the test, even if no rival had asked by then.
+  const isWarned = lostBefore(workEnd).length > 0 && lostBefore(beliefEnd).length === 0
+  const isChecked = verdicts.some(({ guarantee }) => guarantee === 'exclusion/belief')
+  const belief = outcomeOf('belief', beliefEnd) ?? (isChecked && isWarned ? 'held' : undefined)
   const leaseMs = leaseOf(algorithm, plan.parameters)
   const hadTime = lostBefore((one) => workEnd(one) - leaseMs)
   const untold = belief === 'broken' ? 'broken' : 'lucky'

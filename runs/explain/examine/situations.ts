@@ -53,13 +53,23 @@ export class SituationLog {
   }
 }
 
-/** The runs that break what held before: the worst aspect first, and then in the order of the search. */
+/** Such a run, in a situation in which that aspect used to hold. */
+export interface SuspectSituation extends BrokenSituation {
+  /** Whether the old version lost the lock there, too, but told its holder. */
+  readonly wasTold: boolean
+}
+
+/** The worst aspect first, and of those the situation that is the easiest to tell. */
 export const newlyBroken = (
   { situations }: HeldSituations,
   { broken }: SituationResults,
-): readonly BrokenSituation[] =>
-  ASPECTS.flatMap((aspect) =>
-    broken.filter(
-      (one) => one.aspect === aspect && situations[one.situation.name]?.includes(aspect) === true,
-    ),
+): readonly SuspectSituation[] => {
+  const held = ({ situation }: BrokenSituation, aspect: Aspect): boolean =>
+    situations[situation.name]?.includes(aspect) === true
+  return ASPECTS.flatMap((aspect) =>
+    broken
+      .filter((one) => one.aspect === aspect && held(one, aspect))
+      .map((one) => ({ ...one, wasTold: held(one, 'told') }))
+      .sort((one, other) => one.situation.words.length - other.situation.words.length),
   )
+}
