@@ -5,7 +5,7 @@ import type { Runner } from '../../engine/runner/runner.ts'
 import { findWorseSituation } from '../../explain/answer/worse-situation.ts'
 import { EXAMINATION_EDITION } from '../../explain/examine/examined.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
-import { newlyBroken } from '../../explain/examine/situations.ts'
+import { hasOtherLease, newlyBroken } from '../../explain/examine/situations.ts'
 import { leaseChangeNote } from '../../explain/story/worsened.ts'
 import { difference } from './differences.ts'
 import type { LockCheck, LockTask } from './lock-task.ts'
@@ -17,7 +17,7 @@ const OTHER_EDITION =
 export const compareSituations = (
   runner: Runner,
   { record, budget }: LockTask,
-  { situations: now }: Examined,
+  { situations: now, profile }: Examined,
 ): Pick<LockCheck, 'differences' | 'notes'> => {
   const onlyNote = (...notes: readonly string[]) => ({ differences: [], notes })
   if (record === undefined || now === undefined) return onlyNote()
@@ -27,10 +27,15 @@ export const compareSituations = (
     isSame(parameters, budget.parameters) && isSame(service ?? {}, budget.service)
   if (situations === undefined || leaseMs === undefined || !isSameSetting) return onlyNote()
   const suspects = newlyBroken({ leaseMs, situations }, now)
-  const worse = findWorseSituation(runner, suspects, { accepts, had: endings })
+  const worse = findWorseSituation(runner, suspects, {
+    accepts,
+    had: endings,
+    defects: record.brokenRules ?? [],
+  })
   if (worse === undefined) return onlyNote()
   const { guarantee, worsened } = worse
-  if (leaseMs !== now.leaseMs) return onlyNote(leaseChangeNote(worsened))
+  if (hasOtherLease({ leaseMs, profile: record.profile }, { ...now, profile }))
+    return onlyNote(leaseChangeNote(worsened))
   return {
     differences: [{ ...difference('broken', guarantee, worsened, worse), worsened }],
     notes: [],

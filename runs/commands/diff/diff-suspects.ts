@@ -5,11 +5,11 @@ import type { EndingName } from '../../engine/endings/endings.ts'
 import { compareFailures } from '../../explain/answer/compare-answers.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { NO_FAULT } from '../../explain/diagnosis/defect-keys.ts'
-import { defectsOnlyIn } from '../../explain/examine/examined.ts'
+import { defectsOnlyIn, keysOf } from '../../explain/examine/examined.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
-import { newlyBroken } from '../../explain/examine/situations.ts'
+import { hasOtherLease, newlyBroken } from '../../explain/examine/situations.ts'
 import type { SuspectSituation } from '../../explain/examine/situations.ts'
-import type { EarlierLimits } from '../../explain/answer/worse-situation.ts'
+import type { EarlierFailures } from '../../explain/answer/worse-situation.ts'
 import { longWorkChange } from '../../plans/systematic/profile.ts'
 import {
   bySide,
@@ -40,7 +40,7 @@ export interface SuspectGroup {
   /** The runs of the new version that break what held in their situation. */
   readonly situations?: {
     readonly broken: readonly SuspectSituation[]
-    readonly had: EarlierLimits['had']
+    readonly earlier: Omit<EarlierFailures, 'accepts'>
     readonly isOtherLease: boolean
   }
   /** For an operation: whether the other version has a race that may hide it. */
@@ -146,8 +146,11 @@ const groupsOfSituations = ({ examined }: DiffEvidence): readonly SuspectGroup[]
   if (before === undefined || after === undefined) return []
   const situations = {
     broken: newlyBroken(before, after),
-    had: examined.before.limits.map(({ ending }) => ending),
-    isOtherLease: before.leaseMs !== after.leaseMs,
+    earlier: {
+      had: examined.before.limits.map(({ ending }) => ending),
+      defects: keysOf(examined.before),
+    },
+    isOtherLease: hasOtherLease({ ...examined.before, ...before }, { ...examined.after, ...after }),
   }
   return situations.broken.length === 0
     ? []

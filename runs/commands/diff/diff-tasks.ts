@@ -109,8 +109,11 @@ const explainGroup = (
     ...(ending === undefined ? {} : { ending }),
   })
   if (group.situations !== undefined) {
-    const { broken, had, isOtherLease } = group.situations
-    const worse = findWorseSituation(after, broken, { accepts: before.algorithm.accepts, had })
+    const { broken, earlier, isOtherLease } = group.situations
+    const worse = findWorseSituation(after, broken, {
+      ...earlier,
+      accepts: before.algorithm.accepts,
+    })
     const similar = { runs: NEIGHBOUR_COUNT, violated: NEIGHBOUR_COUNT }
     return worse && { ...worse, failing, similar, byName: false, isOtherLease }
   }

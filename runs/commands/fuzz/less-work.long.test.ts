@@ -65,7 +65,7 @@ describe('a failure that cannot be shrunk, because the lock hangs with a smaller
 
 describe('a campaign until a defect', () => {
   // No systematic run suspends a machine, so only a random run finds its defect.
-  const racy = algorithmNamed('db-insert-sweeper')
+  const racy = algorithmNamed('db-insert-reentrant')
   const faults = ['suspend'] as const
   const request = { runs: 1_000, seed: 0, faults, effort: 0, until: 'defect' } as const
 

@@ -4,6 +4,7 @@ import type { GuaranteeName } from '#checkers'
 import { SimulationError } from '#sim'
 import { isDefect, isRegression } from '../../engine/endings/endings.ts'
 import type { Ending, EndingName } from '../../engine/endings/endings.ts'
+import { handsOff } from '../../engine/endings/rules/hands-off.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { currentHost } from '../../engine/plan/host.ts'
@@ -28,11 +29,13 @@ export interface WorseSituation extends Finding {
   readonly worsened: string
 }
 
-/** What is known of the limits of the old version. */
-export interface EarlierLimits {
-  /** Those that its module accepted. */
+/** What is known of the failures of the old version. */
+export interface EarlierFailures {
+  /** The keys of its defects. */
+  readonly defects: readonly string[]
+  /** The limits that its module accepted. */
   readonly accepts: readonly string[] | undefined
-  /** Those that it had. Only `forgets` and `failover` are needed. */
+  /** The limits that it had. Only `forgets` and `failover` are needed. */
   readonly had: readonly (string | undefined)[]
 }
 
@@ -65,10 +68,17 @@ const breaksAspect =
   }
 
 /** Whether the owner has chosen to live with a limit that is new. One that was accepted before must not hide anything. */
-const isChosen = ({ algorithm }: Runner, name: EndingName, { accepts, had }: EarlierLimits) =>
+const isChosen = ({ algorithm }: Runner, name: EndingName, { accepts, had }: EarlierFailures) =>
   !isDefect(name) &&
   algorithm.accepts?.includes(name) === true &&
   (accepts?.includes(name) !== true || (isRegression(name) && !had.includes(name)))
+
+/**
+ * Whether the old version also lets this stage end another hold. One harmless request more then gives a fault a new place to show
+ * that, so the keys of defects decide.
+ */
+const isKnownIntrusion = ({ rule, breach }: Ending, { defects }: EarlierFailures): boolean =>
+  rule === handsOff.name && defects.some((key) => key.startsWith(`${rule}, ${breach?.stage},`))
 
 const explain = (
   runner: Runner,
@@ -87,7 +97,7 @@ const explain = (
 export const findWorseSituation = (
   runner: Runner,
   suspects: readonly SuspectSituation[],
-  earlier: EarlierLimits,
+  earlier: EarlierFailures,
 ): WorseSituation | undefined =>
   currentHost().guarded(() => {
     for (const suspect of suspects) {
@@ -101,8 +111,9 @@ export const findWorseSituation = (
       )
       if (guarantee === undefined) continue
       const ending = diagnose({ runner, guarantee }, plan)?.ending
-      if (ending === undefined || !isChosen(runner, ending.name, earlier))
-        return explain(runner, suspect, guarantee, plan, ending)
+      if (ending && (isChosen(runner, ending.name, earlier) || isKnownIntrusion(ending, earlier)))
+        continue
+      return explain(runner, suspect, guarantee, plan, ending)
     }
     return undefined
   })

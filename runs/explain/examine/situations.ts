@@ -1,6 +1,7 @@
 /** What has held in each situation of the first level, and what is broken. Versions are compared by this, because a plan fits only one. */
 
 import type { Plan } from '../../engine/plan/plan.ts'
+import type { LockProfile } from '../../plans/systematic/profile.ts'
 import type { FixedRun } from '../../plans/systematic/search/fixed-run.ts'
 import type { Situation } from '../../plans/systematic/situation.ts'
 import { ASPECTS } from './aspects.ts'
@@ -73,3 +74,14 @@ export const newlyBroken = (
       .sort((one, other) => one.situation.words.length - other.situation.words.length),
   )
 }
+
+/** A version as far as its lease is concerned. */
+interface Leased {
+  readonly leaseMs: number
+  readonly profile?: LockProfile | undefined
+}
+
+/** Whether the lease has changed, or the lock of a dead holder has only now begun to end. */
+export const hasOtherLease = (before: Leased, after: Leased): boolean =>
+  before.leaseMs !== after.leaseMs ||
+  (before.profile?.afterCrashMs === null && after.profile?.afterCrashMs !== null)
