@@ -31,6 +31,8 @@ export const AIMED = {
     { kind: 'stop', node: client, at, ...(forMs > 0 && { graceMs: forMs }) },
   ],
   lost: (aim) => requests(aim).map((one) => ({ ...one, action: 'lose' })),
+  /** Unlike a partition, this lets each request fail at once. */
+  allLost: (aim) => requests(aim).map((one) => ({ ...one, action: 'lose', forMs: aim.forMs })),
   replyLost: (aim) => replies(aim).map((one) => ({ ...one, action: 'lose' })),
   late: (aim) => requests(aim).map((one) => ({ ...one, action: 'delay', byMs: aim.forMs })),
   replyLate: (aim) => replies(aim).map((one) => ({ ...one, action: 'delay', byMs: aim.forMs })),

@@ -55,6 +55,9 @@ export const aspectsIn = ({ result, facts }: RunWithFacts): AspectOutcomes => {
     if (!own.some(({ verdict }) => verdict === 'held')) return undefined
     return isExposed(endOf) ? 'lucky' : 'held'
   }
+  // A careful holder that does not write is safe by design.
+  const writeEnd: End = ({ name }) =>
+    facts.findLast((one) => one.kind === 'write-sent' && one.hold === name)?.atMs ?? 0
   const beliefEnd: End = (one) => one.toldMs ?? workEnd(one)
   // A holder that was told before its grant ended has passed the test, even if no rival had asked by then.
   const isWarned = lostBefore(workEnd).length > 0 && lostBefore(beliefEnd).length === 0
@@ -64,5 +67,9 @@ export const aspectsIn = ({ result, facts }: RunWithFacts): AspectOutcomes => {
   const hadTime = lostBefore((one) => workEnd(one) - leaseMs)
   const untold = belief === 'broken' ? 'broken' : 'lucky'
   const told = hadTime.every(({ toldMs }) => toldMs !== undefined) ? 'held' : untold
-  return { data: outcomeOf('data', workEnd), belief, told: hadTime.length > 0 ? told : undefined }
+  return {
+    data: outcomeOf('data', plan.workload.careful ? writeEnd : workEnd),
+    belief,
+    told: hadTime.length > 0 ? told : undefined,
+  }
 }

@@ -36,6 +36,8 @@ export interface Scene extends Pick<PlanInput, 'servers' | 'services'> {
   readonly keepsData?: boolean
   /** Whether a client asks again in the tick of its release, and real code gets both replies at once. */
   readonly isHasty?: boolean
+  /** Whether a holder checks its validity, and whether it was told of a loss, before it writes. */
+  readonly isCareful?: boolean
   /** How often a refused client asks within a lease. */
   readonly polls?: number
   /** Whether it has all its clients. Otherwise a semaphore gets copies of them, and a scheduler at least two. */
@@ -135,6 +137,7 @@ export const planScene = (lock: AnyAlgorithm, scene: Scene, options: ClassOverri
     workload: {
       retryMs,
       ...(isHasty && { thinkMs: 0 }),
+      ...(scene.isCareful === true && { careful: true }),
       clientsPerProcess:
         scene.isCrowded === true ? scripts.length : scene.isShared === true ? 2 : 1,
       scripts: scripts.map((turns) => turns.map(wholeMs)),

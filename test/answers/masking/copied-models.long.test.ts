@@ -56,6 +56,45 @@ describe('the first level', () => {
   })
 })
 
+describe.each<[string, string, Edit, RegExp]>([
+  [
+    'a failed read counts as an empty queue',
+    'etcd-mutex',
+    ['if (!found.ok) return false', 'if (!found.ok) return true'],
+    /works without the lock/,
+  ],
+  [
+    'the validity counts from the replies',
+    'redlock',
+    ['const validUntilMs = startedMs +', 'const validUntilMs = startedMs + elapsedMs +'],
+    /counts on the lock after it has expired/,
+  ],
+  [
+    'a failed heartbeat extends the validity',
+    'dynamodb-lease',
+    [
+      '  if (updated.ok) {',
+      '  held.lookedUpAtMs = atMs\n  held.validUntilMs = atMs + leaseMs\n  if (updated.ok) {',
+    ],
+    /When a holder that checks its validity is cut off, the data used to be safe/,
+  ],
+  [
+    'only the first session reports its end',
+    'zk-sequential',
+    [
+      'session.zookeeper = yield* connect(me, sessionTimeoutMs, stopOnDisconnect)',
+      'session.zookeeper = yield* me.services.zookeeper.connect({ sessionTimeoutMs })',
+    ],
+    /without being told/,
+  ],
+])('if %s in %s', (_what, model, edit, words) => {
+  it('the first level fails the check', async () => {
+    const { code, text } = await (await recorded(model, FIRST_LEVEL))(edit)
+    expect(text).toMatch(words)
+    expect(code).toBe(1)
+  })
+})
+
 describe('tuning', () => {
   it('passes with another lease or period of a sweeper, but not with a much slower one', async () => {
     const check = await recorded('db-insert-sweeper', FIRST_LEVEL)

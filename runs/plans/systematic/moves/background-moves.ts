@@ -1,9 +1,11 @@
 /** The moves for what runs beside a client's calls: its own background processes, and the jobs of the lock, such as a sweeper. */
 
+import type { AnyFaultPlan } from '#sim'
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
 import type { TracedRequest } from '../../../engine/requests/traced-requests.ts'
 import { AIMED, refusedWith } from '../../../engine/workloads/aimed-faults.ts'
 import type { HoldSite, RequestSite } from '../search/sites.ts'
+import type { MoveName } from '../situation.ts'
 import {
   amend,
   arrive,
@@ -73,11 +75,14 @@ export function* jobMoves(request: TracedRequest, parent: ParentRun): Generator<
     yield firstLevelMove('race', undefined, ...clients, inject(AIMED.late(aim(UNSENT, slowMs))))
     return
   }
-  yield firstLevelMove('lost', undefined, inject(AIMED.lost(aim(UNSENT))))
-  yield firstLevelMove('reply-lost', undefined, inject(AIMED.replyLost(aim(UNDER_WAY))))
-  yield firstLevelMove('pause', undefined, inject(AIMED.pause(aim(EXECUTED, beyondLease(times)))))
-  const restart = inject(AIMED.restart(aim(UNDER_WAY, RACE_MS)))
-  yield firstLevelMove('restart', undefined, amend({ keepsData: true }), restart)
+  // What the job does about the fault later may hit the next holder.
+  const next = arrive({ atMs: atMs + 2 * RACE_MS, workMs: times.usualMs })
+  const move = (name: MoveName, faults: readonly AnyFaultPlan[], variant?: string): Move =>
+    firstLevelMove(name, variant, amend({ keepsData: true }), next, inject(faults))
+  yield move('lost', AIMED.lost(aim(UNSENT)))
+  yield move('reply-lost', AIMED.replyLost(aim(UNDER_WAY)))
+  yield move('pause', AIMED.pause(aim(EXECUTED, beyondLease(times))))
+  yield move('restart', AIMED.restart(aim(UNDER_WAY, RACE_MS)))
   for (const error of errorsAt(request, parent))
-    yield firstLevelMove('refused', error, inject(refusedWith(error, aim(UNDER_WAY))))
+    yield move('refused', refusedWith(error, aim(UNDER_WAY)), error)
 }

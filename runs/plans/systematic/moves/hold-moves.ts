@@ -13,7 +13,9 @@ import {
   changeJob,
   endWorkAt,
   errorsOf,
+  firstLevelMove,
   followWith,
+  givesValidity,
   inject,
   leaf,
   LONG_OUTAGE_MS,
@@ -111,6 +113,12 @@ function* losses(hold: HoldSite, parent: ParentRun): Generator<Move> {
     holdUp: { fromMs: aim.at, forMs: aim.forMs, faults },
   }
   yield moveOf('cut-off', 5, ...long, inject(AIMED.cutOff(aim)))
+  if (givesValidity(parent)) {
+    // The work ends before the holder hears from its servers again, so only its validity can stop it.
+    const losses = inject(AIMED.allLost({ ...aim, forMs: 4 * leaseMs }))
+    const work = [changeJob(hold, { workMs: 3 * leaseMs }), rival, amend({ isCareful: true })]
+    yield firstLevelMove('cut-off', 'careful', ...work, losses)
+  }
   const restart = inject(AIMED.restart({ ...aim, forMs: RACE_MS }))
   yield moveOf('reconnects', 5, ...long, amend({ keepsData: true }), restart)
 }

@@ -1,5 +1,6 @@
 /** The contract of a move, and the edits of a scene that moves consist of. */
 
+import { givesOf } from '#algorithms'
 import type { AnyFaultPlan } from '#sim'
 import type { LockSetup, MeasuredLock, ServerGroup } from '../../../engine/plan/lock-setup.ts'
 import { ownOptionsOf } from '../../../engine/plan/lock-setup.ts'
@@ -55,6 +56,10 @@ export const optionsOf = ({ setup, stated }: SearchedLock, group: ServerGroup) =
 /** The errors with which these servers can refuse a request while they are healthy. */
 export const errorsOf = (lock: SearchedLock, group: ServerGroup): readonly string[] =>
   group.definition.refusals?.(optionsOf(lock, group)) ?? []
+
+/** Whether the lock tells its holder until when it may work. */
+export const givesValidity = ({ setup }: SearchedLock): boolean =>
+  givesOf(setup.algorithm, setup.parameters).validity
 
 export const moveOf = (name: MoveName, cost: number, ...edits: readonly SceneEdit[]): Move => ({
   name,

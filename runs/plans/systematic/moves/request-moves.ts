@@ -16,6 +16,7 @@ import {
   endWorkAt,
   firstLevelMove,
   followWith,
+  givesValidity,
   inject,
   leaf,
   LONG_OUTAGE_MS,
@@ -190,6 +191,12 @@ function* besideHolder(site: RequestSite, holder: HoldSite, parent: ParentRun): 
     arrive({ atMs: atMs + slow + RACE_MS, workMs: shortMs }),
     inject(AIMED.late(aimAt(site, UNSENT, slow))),
   )
+  // A client library hides one lost request, because it tries the next server.
+  const { servers } = parent.setup
+  if (servers.length > aimAt(site, 0).servers.length) {
+    const lost = inject(AIMED.lost({ ...aimAt(site, UNSENT), servers }))
+    yield firstLevelMove('lost', 'everywhere', changeJob(holder, { workMs: fullMs }), lost)
+  }
   if (site.previous !== undefined) return
   const next = arrive({ atMs: enteredMs + fullMs + 0.3 * leaseMs, workMs: shortMs })
   yield moveOf('gives-up', 2, changeJob(holder, { workMs: fullMs }), ...giveUp(site), next)
@@ -247,6 +254,12 @@ export function* requestMoves(site: RequestSite, parent: ParentRun): Generator<M
     yield moveOf('race', 0, rival, inject(AIMED.pause(aimAt(site, UNSENT, RACE_MS))))
   }
   yield* faultMoves(site, parent)
+  if (phase === 'acquire' && givesValidity(parent)) {
+    // The lease is not over, so the client gets the lock, and must know how little of it is left.
+    const { slow } = lengthsOf(parent)
+    const pause = inject(AIMED.pause(aimAt(site, EXECUTED, slow)))
+    yield firstLevelMove('short-pause', undefined, ...sufferers(site, parent, slow), pause)
+  }
   yield* stallMoves(site, parent)
   if (parent.scene.scripts.length === 1) {
     yield* recoveriesAtRequest(site, parent)
