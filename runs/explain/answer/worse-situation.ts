@@ -3,7 +3,7 @@
 import type { GuaranteeName } from '#checkers'
 import { SimulationError } from '#sim'
 import { isDefect, isRegression } from '../../engine/endings/endings.ts'
-import type { Ending, EndingName } from '../../engine/endings/endings.ts'
+import type { Ending, EndingName, Repair } from '../../engine/endings/endings.ts'
 import { handsOff } from '../../engine/endings/rules/hands-off.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import { InputError } from '../../engine/plan/errors.ts'
@@ -23,7 +23,7 @@ import type { Fails } from '../shrink/shrink-plan.ts'
 import { neighboursOf } from '../shrink/similar-plans.ts'
 import type { Finding } from './answer.ts'
 
-/** A counterexample in a situation that the old version survived. It has no repair, because that of its limit would not undo the edit. */
+/** A counterexample in a situation that the old version survived. */
 export interface WorseSituation extends Finding {
   /** What has got worse, as a clause: `when the holder is cut off, it used to …`. */
   readonly worsened: string
@@ -80,6 +80,11 @@ const isChosen = ({ algorithm }: Runner, name: EndingName, { accepts, had }: Ear
 const isKnownIntrusion = ({ rule, breach }: Ending, { defects }: EarlierFailures): boolean =>
   rule === handsOff.name && defects.some((key) => key.startsWith(`${rule}, ${breach?.stage},`))
 
+const RESTORE = 'handle this situation as the old version did'
+
+/** The run may end like a limit, but the repair for that limit would not undo the edit. */
+const NO_REPAIR: Repair = { text: RESTORE, brief: RESTORE, isOnlyRule: true }
+
 const explain = (
   runner: Runner,
   suspect: SuspectSituation,
@@ -90,6 +95,7 @@ const explain = (
   guarantee,
   counterexample: counterexampleOf({ runner, guarantee, plan, minimal: false, everyFault: true }),
   ...given({ ending }),
+  ...(!isDefect(ending?.name) && { repair: NO_REPAIR }),
   worsened: `${suspect.situation.words}, ${changeWords(suspect, guarantee)}`,
 })
 

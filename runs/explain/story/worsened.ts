@@ -1,7 +1,6 @@
 /** How reports show a counterexample in a situation that the old version of a lock survived. */
 
 import { isDefect } from '../../engine/endings/endings.ts'
-import { omitted } from '../../engine/plan/defaults.ts'
 import type { Failure } from './failure.ts'
 import { capitalised } from './wording.ts'
 
@@ -11,8 +10,8 @@ export const worsenedSentence = (worsened: string): string => `${capitalised(wor
 export const leaseChangeNote = (worsened: string): string =>
   `the lease has changed, so this may be a coincidence: ${worsened}`
 
-/** Such a run may end like a known limitation. It is none, and the repair for that limitation would not undo the edit. */
+/** Such a run may end like a known limitation. It is none, because the old version did not have it there. */
 export const asRegression = <One extends Failure>(failure: One, worsened: string | undefined) =>
   worsened === undefined || isDefect(failure.ending?.name)
     ? failure
-    : { ...omitted(failure, 'repair'), remarks: ['This is a regression.'] }
+    : { ...failure, remarks: ['This is a regression.'] }

@@ -6,6 +6,7 @@ import type { FoundDifference } from '../../commands/diff/diff-tasks.ts'
 import { diffOutcome } from '../../commands/diff/diff-outcome.ts'
 import type { Side } from '../../commands/diff/compare.ts'
 import { newlyAccepted } from '../../engine/run/accepted-limits.ts'
+import { given } from '../../engine/plan/defaults.ts'
 import type { ReadonlyDeep } from '../../engine/plan/issues.ts'
 import { planSchema } from '../../engine/plan/plan.ts'
 import { diffSummary } from '../diff-report.ts'
@@ -37,6 +38,8 @@ const difference = v.object({
     runs: count,
     violated: count,
   }),
+  /** What has got worse, if it is a situation that the old version survived. */
+  worsened: v.exactOptional(text),
   /** The page of the run, or null. */
   html: v.nullable(text),
 })
@@ -123,6 +126,7 @@ export const diffJson = (input: DiffReportInput): DiffJson => {
       ...evidenceJson(counterexample),
       plan: counterexample.plan,
       similar,
+      ...given({ worsened: one.worsened }),
       html: htmlOf?.(one) ?? null,
     }
   }
