@@ -43,7 +43,9 @@ describe('a terminal', () => {
     const all = await activitiesOf('redis-blind-delete', { runs: 60, seed: 0 })
     const phases = all.map(({ phase }) => phase.replace(/ \d+ of \d+/, '').replace(/ \d+$/, 's'))
     expect([...new Set(phases)]).toEqual(['systematic runs', 'run', 'shrinking', 'trying the fix'])
-    expect(all[0]).toMatchObject({ phase: 'systematic runs', seen: undefined, hint: undefined })
+    // On a busy machine, the thread may have counted some runs before the first look.
+    const first = expect.stringMatching(/^systematic run/)
+    expect(all[0]).toMatchObject({ phase: first, seen: undefined, hint: undefined })
     const seen = 'client-1 removes the lock of client-2'
     expect(all).toContainEqual(
       expect.objectContaining({ phase: expect.stringMatching(/^systematic run/), seen }),

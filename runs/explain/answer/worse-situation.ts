@@ -12,15 +12,17 @@ import type { Plan } from '../../engine/plan/plan.ts'
 import { leaseOf } from '../../engine/run/resolve-plan.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
 import { checkersFor } from '../../engine/workloads/index.ts'
+import { situationWords } from '../../plans/systematic/situation-words.ts'
 import { diagnose } from '../diagnosis/diagnose.ts'
 import { observe } from '../diagnosis/observe-run.ts'
-import { aspectsIn, GUARANTEES_OF } from '../examine/aspects.ts'
+import { ASPECTS, aspectsIn, GUARANTEES_OF } from '../examine/aspects.ts'
 import type { Aspect } from '../examine/aspects.ts'
 import type { SuspectSituation } from '../examine/situations.ts'
 import { counterexampleOf } from '../shrink/explain.ts'
 import { removeNeedless } from '../shrink/shrink-plan.ts'
 import type { Fails } from '../shrink/shrink-plan.ts'
 import { neighboursOf } from '../shrink/similar-plans.ts'
+import { byNumbers } from './answer.ts'
 import type { Finding } from './answer.ts'
 
 /** A counterexample in a situation that the old version survived. */
@@ -43,7 +45,7 @@ const changeWords = (
   { situation, aspect, wasTold }: SuspectSituation,
   guarantee: GuaranteeName,
 ): string => {
-  const holder = situation.words.startsWith('when the holder') ? 'it' : 'the holder'
+  const holder = situationWords(situation).startsWith('when the holder') ? 'it' : 'the holder'
   if (guarantee === 'ownership')
     return 'each client used to leave the lock of another alone, and now one ends or renews it'
   if (aspect === 'belief' && wasTold)
@@ -96,17 +98,23 @@ const explain = (
   counterexample: counterexampleOf({ runner, guarantee, plan, minimal: false, everyFault: true }),
   ...given({ ending }),
   ...(!isDefect(ending?.name) && { repair: NO_REPAIR }),
-  worsened: `${suspect.situation.words}, ${changeWords(suspect, guarantee)}`,
+  worsened: `${situationWords(suspect.situation)}, ${changeWords(suspect, guarantee)}`,
 })
 
-/** The first of these runs that is no coincidence, because its neighbours break the same aspect. */
+/** The worst aspect first, and then the situation that is the easiest to tell. */
+const worstFirst = byNumbers(({ aspect, situation }: SuspectSituation) => [
+  ASPECTS.indexOf(aspect),
+  situationWords(situation).length,
+])
+
+/** The worst of these runs that is no coincidence, because its neighbours break the same aspect. */
 export const findWorseSituation = (
   runner: Runner,
   suspects: readonly SuspectSituation[],
   earlier: EarlierFailures,
 ): WorseSituation | undefined =>
   currentHost().guarded(() => {
-    for (const suspect of suspects) {
+    for (const suspect of suspects.toSorted(worstFirst)) {
       const fails = breaksAspect(runner, suspect.aspect)
       const leaseMs = leaseOf(runner.algorithm, suspect.plan.parameters)
       if (!neighboursOf(suspect.plan, leaseMs).every(fails)) continue

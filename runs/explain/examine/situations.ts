@@ -3,6 +3,7 @@
 import type { Plan } from '../../engine/plan/plan.ts'
 import type { LockProfile } from '../../plans/systematic/profile.ts'
 import type { FixedRun } from '../../plans/systematic/search/fixed-run.ts'
+import { situationName } from '../../plans/systematic/situation.ts'
 import type { Situation } from '../../plans/systematic/situation.ts'
 import { ASPECTS } from './aspects.ts'
 import type { Aspect, AspectOutcomes } from './aspects.ts'
@@ -36,8 +37,9 @@ export class SituationLog {
 
   add({ situation, plan }: FixedRun, outcomes: AspectOutcomes): void {
     if (situation === undefined) return
-    const held = this.held.get(situation.name) ?? new Map<Aspect, boolean>()
-    this.held.set(situation.name, held)
+    const name = situationName(situation)
+    const held = this.held.get(name) ?? new Map<Aspect, boolean>()
+    this.held.set(name, held)
     for (const aspect of ASPECTS) {
       const outcome = outcomes[aspect]
       if (outcome !== undefined) held.set(aspect, outcome === 'held' && held.get(aspect) !== false)
@@ -60,18 +62,17 @@ export interface SuspectSituation extends BrokenSituation {
   readonly wasTold: boolean
 }
 
-/** The worst aspect first, and of those the situation that is the easiest to tell. */
+/** The runs that break what used to hold. */
 export const newlyBroken = (
   { situations }: HeldSituations,
   { broken }: SituationResults,
 ): readonly SuspectSituation[] => {
   const held = ({ situation }: BrokenSituation, aspect: Aspect): boolean =>
-    situations[situation.name]?.includes(aspect) === true
+    situations[situationName(situation)]?.includes(aspect) === true
   return ASPECTS.flatMap((aspect) =>
     broken
       .filter((one) => one.aspect === aspect && held(one, aspect))
-      .map((one) => ({ ...one, wasTold: held(one, 'told') }))
-      .sort((one, other) => one.situation.words.length - other.situation.words.length),
+      .map((one) => ({ ...one, wasTold: held(one, 'told') })),
   )
 }
 

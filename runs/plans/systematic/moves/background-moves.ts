@@ -5,7 +5,7 @@ import { RACE_MS } from '../../../engine/endings/hindrances.ts'
 import type { TracedRequest } from '../../../engine/requests/traced-requests.ts'
 import { AIMED, refusedWith } from '../../../engine/workloads/aimed-faults.ts'
 import type { HoldSite, RequestSite } from '../search/sites.ts'
-import type { MoveName } from '../situation.ts'
+import type { MoveName } from '../situation-words.ts'
 import {
   amend,
   arrive,

@@ -7,7 +7,7 @@ import { ownOptionsOf } from '../../../engine/plan/lock-setup.ts'
 import type { ScriptTurn } from '../../../engine/plan/plan.ts'
 import type { StatedOptions } from '../../../engine/plan/service-options.ts'
 import type { Scene, SceneTimes } from '../scene.ts'
-import type { MoveName } from '../situation.ts'
+import type { MoveName } from '../situation-words.ts'
 import type { FixedRun } from '../search/fixed-run.ts'
 import type { AttemptSite, HoldSite, Sites } from '../search/sites.ts'
 

@@ -6,7 +6,7 @@ import { AIMED, refusedWith, stalledAt, stallsIn } from '../../../engine/workloa
 import type { FaultAim } from '../../../engine/workloads/aimed-faults.ts'
 import { hasWaiter, holderBeside } from '../search/sites.ts'
 import type { HoldSite, RequestSite } from '../search/sites.ts'
-import type { MoveName } from '../situation.ts'
+import type { MoveName } from '../situation-words.ts'
 import { ownRaces } from './background-moves.ts'
 import {
   amend,

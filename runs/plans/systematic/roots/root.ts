@@ -4,7 +4,7 @@ import type { Plan } from '../../../engine/plan/plan.ts'
 import type { TracedRun } from '../../../engine/requests/traced-requests.ts'
 import type { Move, ParentRun, SearchedLock } from '../moves/move.ts'
 import type { Scene } from '../scene.ts'
-import type { MoveName, RootName } from '../situation.ts'
+import type { MoveName, RootName } from '../situation-words.ts'
 import type { HoldSite, RequestPhase, RequestSite } from '../search/sites.ts'
 
 export type SiteKind = RequestPhase | 'hold' | 'end' | 'job'

@@ -9,8 +9,7 @@ import type { Move } from '../moves/move.ts'
 import { requestMoves } from '../moves/request-moves.ts'
 import type { SearchRoot, SiteKind, WorkloadSearch } from '../roots/root.ts'
 import type { Scene } from '../scene.ts'
-import { situationOf, situationOfRoot } from '../situation.ts'
-import type { SituationPhase } from '../situation.ts'
+import type { SituationPhase } from '../situation-words.ts'
 import { RANKS_PER_NAME } from './frontier.ts'
 import type { OfferedRun } from './frontier.ts'
 import type { FixedRun, RunExaminer } from './fixed-run.ts'
@@ -138,7 +137,7 @@ export class SearchTree {
   private playRoot(root: SearchRoot): void {
     const node = { root, scene: root.scene, path: [], sinceMs: -1 }
     const fixed = this.runOf(node, 0)
-    const run = fixed && this.trace({ ...fixed, situation: situationOfRoot(root.name) })
+    const run = fixed && this.trace({ ...fixed, situation: { root: root.name } })
     if (run === undefined) return
     if (root.first !== undefined)
       this.expandRoot(
@@ -184,7 +183,13 @@ export class SearchTree {
     const node = { root: parent.root, scene, path: [...parent.path, move], sinceMs: site.atMs }
     const run = this.runOf(node, rank)
     if (run === undefined) return
-    const situation = rank === 0 ? situationOf(node.root.name, move, phaseOf(site)) : undefined
+    const situation =
+      rank === 0
+        ? {
+            root: node.root.name,
+            move: { name: move.name, variant: move.variant, phase: phaseOf(site) },
+          }
+        : undefined
     const fixed = { ...run, situation }
     const [kind = ''] = site.names
     if (site.kind !== 'hold' && site.kind !== 'end' && site.kind !== 'job')
