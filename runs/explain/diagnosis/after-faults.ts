@@ -4,7 +4,7 @@ import { ALMOST_OVER } from '#checkers'
 import { faultSpansOf } from '../../engine/endings/hindrances.ts'
 import { holdRecordsAt } from '../../engine/endings/hold-records.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { leaseOf } from '../../engine/run/resolve-plan.ts'
+import { leaseOf, lockSetupWith } from '../../engine/run/resolve-plan.ts'
 import { observe } from './observe-run.ts'
 import type { CheckTarget } from './observe-run.ts'
 
@@ -18,6 +18,10 @@ export const isAfterFaults = (target: CheckTarget, plan: Plan): boolean => {
   const spans = faultSpansOf(plan, facts)
   if (breach?.atMs === undefined || !RULES_OF_ONE_HOLD.includes(rule) || spans.length === 0)
     return false
+  // If one of several servers has lost its disk, they can still disagree long after its restart.
+  const { servers } = lockSetupWith(target.runner.algorithm, plan.parameters, plan.servers)
+  if (servers.length > 1 && spans.some(({ fault }) => fault.kind === 'crash' && fault.losesDisk))
+    return false
   const overMs = Math.max(...spans.map(({ toMs, lingersMs = 0 }) => toMs + lingersMs))
   const holds = [...holdRecordsAt(facts, breach.atMs).values()]
   if (ending?.name === 'not-renewed') {
@@ -30,6 +34,7 @@ export const isAfterFaults = (target: CheckTarget, plan: Plan): boolean => {
   }
   // A quorum can lose a vote while it is still counted, so here the fault must be over before the clients ask.
   return holds.every(
-    ({ name, askedMs, left }) => overMs < askedMs || (left !== undefined && name !== breach.hold),
+    ({ name, client, askedMs, left }) =>
+      overMs < askedMs || (left !== undefined && name !== breach.hold && client !== ending?.client),
   )
 }

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { toBeNoWorseThan } from '../../../runs/api/vitest/to-be-no-worse-than.ts'
 import { omitted } from '../../../runs/engine/plan/defaults.ts'
 import { parsePlan } from '../../../runs/engine/plan/plan.ts'
+import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
 import { Runner } from '../../../runs/engine/runner/runner.ts'
 import { diagnose } from '../../../runs/explain/diagnosis/diagnose.ts'
 import { loadAlgorithms } from '../../../runs/user-code/load/load-locks.ts'
@@ -53,6 +54,27 @@ describe('a fault that was over before the client got the lock', () => {
     )
     expect(published).toMatchObject({ name: 'not-renewed', rule: 'hold-lasts' })
     expect(repaired).toBeUndefined()
+  })
+
+  it('still excuses a lock whose servers disagree after one has lost its disk', () => {
+    const algorithm = 'consul-session-published'
+    const at = { node: 'store', event: 'store-read', nth: 2 }
+    const faults = [
+      { kind: 'crash', node: 'consul-3', at: 0, forMs: 1_500 },
+      { kind: 'crash', node: 'consul-1', at, forMs: 0, losesDisk: true },
+    ]
+    const plan = parsePlan({
+      format: 'locksim-plan/1',
+      algorithm,
+      rounds: 2,
+      workload: { workMs: 150 },
+      faults,
+    })
+    const target = {
+      runner: new Runner(algorithmNamed(algorithm)),
+      guarantee: 'ownership',
+    } as const
+    expect(diagnose(target, plan)?.ending.name).toBe('forgets')
   })
 })
 
