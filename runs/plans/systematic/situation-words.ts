@@ -66,6 +66,7 @@ const MOVES = {
     frozen: 'a client works for long after it has lost the lock in a pause',
     'cut-off': 'a client works for long after it has lost the lock in a partition',
     'lost again': 'a client loses the lock for the second time',
+    'lost later': 'the holder is cut off some time after it has had to reconnect',
     lost: '% is lost and the client later works for long',
     reconnects: 'a client works for long after it has had to reconnect',
   },

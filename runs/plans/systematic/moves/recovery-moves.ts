@@ -89,12 +89,12 @@ export function* recoveriesAtHold(hold: HoldSite, parent: ParentRun): Generator<
   yield firstLevelMove('then-long', 'frozen', ...jobs, inject(AIMED.pause(aim)))
   if (aim.servers.length === 0) return
   yield firstLevelMove('then-long', 'cut-off', ...jobs, inject(AIMED.cutOff(aim)))
-  if (parent.measured.takesLost === true) {
-    // What reports a loss may end with the first one.
-    const both = [aim, { ...aim, at: aim.at + 3.2 * leaseMs }].flatMap(AIMED.cutOff)
-    const longer = followWith(hold, { atMs: aim.at + 3 * leaseMs, workMs: 5 * leaseMs })
-    yield firstLevelMove('then-long', 'lost again', ...jobs, longer, inject(both))
-  }
-  const restart = inject(AIMED.restart({ ...aim, forMs: RACE_MS }))
-  yield firstLevelMove('then-long', 'reconnects', ...jobs, KEEPS_DATA, restart)
+  const restart = [KEEPS_DATA, inject(AIMED.restart({ ...aim, forMs: RACE_MS }))]
+  yield firstLevelMove('then-long', 'reconnects', ...jobs, ...restart)
+  if (parent.measured.takesLost !== true) return
+  // What reports a loss may work only once, and a harmless reconnect can use it up, too.
+  const longer = [...jobs, followWith(hold, { atMs: aim.at + 3 * leaseMs, workMs: 5 * leaseMs })]
+  const loss = inject(AIMED.cutOff({ ...aim, at: aim.at + 3.2 * leaseMs }))
+  yield firstLevelMove('then-long', 'lost again', ...longer, inject(AIMED.cutOff(aim)), loss)
+  yield firstLevelMove('then-long', 'lost later', ...longer, ...restart, loss)
 }
