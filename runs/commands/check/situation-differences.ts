@@ -10,8 +10,9 @@ import { leaseChangeNote } from '../../explain/story/worsened.ts'
 import { difference } from './differences.ts'
 import type { LockCheck, LockTask } from './lock-task.ts'
 
-const OTHER_EDITION =
-  'another version of locksim wrote the record, so a known failure can hide a new one until you run --update'
+/** Without this note, a green check would go on with a record whose situations no longer protect anything. */
+const notCompared = (why: string): string =>
+  `${why}, so a known failure can hide a new one until you run --update`
 
 /** The worst situation that held in the record, and is broken now. */
 export const compareSituations = (
@@ -22,7 +23,8 @@ export const compareSituations = (
   const onlyNote = (...notes: readonly string[]) => ({ differences: [], notes })
   if (record === undefined || now === undefined) return onlyNote()
   const { examination, situations, leaseMs, accepts, endings = [], parameters, service } = record
-  if (examination !== EXAMINATION_EDITION) return onlyNote(OTHER_EDITION)
+  if (examination !== EXAMINATION_EDITION)
+    return onlyNote(notCompared('another version of locksim wrote the record'))
   const isSameSetting =
     isSame(parameters, budget.parameters) && isSame(service ?? {}, budget.service)
   if (situations === undefined || leaseMs === undefined || !isSameSetting) return onlyNote()
@@ -32,10 +34,10 @@ export const compareSituations = (
     had: endings,
     defects: record.brokenRules ?? [],
   })
+  if (hasOtherLease({ leaseMs, profile: record.profile }, { ...now, profile }))
+    return onlyNote(worse ? leaseChangeNote(worse.worsened) : notCompared('the lease has changed'))
   if (worse === undefined) return onlyNote()
   const { guarantee, worsened } = worse
-  if (hasOtherLease({ leaseMs, profile: record.profile }, { ...now, profile }))
-    return onlyNote(leaseChangeNote(worsened))
   return {
     differences: [{ ...difference('broken', guarantee, worsened, worse), worsened }],
     notes: [],

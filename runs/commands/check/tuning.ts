@@ -51,6 +51,9 @@ const untuned = (task: LockTask, values: Numbers): LockTask => ({
   })),
 })
 
+/** A value that has changed by a larger factor lets much milder faults do harm, so a plan that is scaled back proves nothing. */
+const FACTOR_MAX = 2
+
 /** Whether the lock has this violation with the recorded values, too. */
 const isOld = (
   runner: Runner,
@@ -63,7 +66,7 @@ const isOld = (
   const leaseMs = leaseOf(runner.algorithm, plan.parameters)
   const scaled = Object.entries(values)
     .map(([name, value]) => value / (now[name] ?? value))
-    .flatMap((by) => (by > 0 && Number.isFinite(by) ? scaledPlan(plan, by) : []))
+    .flatMap((by) => (by >= 1 / FACTOR_MAX && by <= FACTOR_MAX ? scaledPlan(plan, by) : []))
   const all = [plan, ...scaled]
   return currentHost().guarded(() =>
     [...all, ...all.flatMap((one) => plansAfterEdit(one, leaseMs))].some((one) => {
@@ -94,7 +97,9 @@ export const excuseByTuning = (
     if (one.kind === 'broken') return one.worsened === undefined && isOld(runner, one, values, now)
     return one.guarantee !== undefined && one.kind !== 'untested'
   })
-  if (excused.length === 0 || check(untuned(task, values)).differences.length > 0) return checked
+  const doesHarm = differences.some((one) => one.kind === 'broken' && !excused.includes(one))
+  if (doesHarm || excused.length === 0) return checked
+  if (check(untuned(task, values)).differences.length > 0) return checked
   const names = listOf(Object.keys(values))
   const reason = `you have changed ${names}, and the lock passes with the recorded values, so these differences do not fail the check`
   const noteOf = ({ kind, message }: CheckDifference): string =>

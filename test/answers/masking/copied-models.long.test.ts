@@ -7,38 +7,32 @@ import { commandIn } from '../../support/helpers/command-in.ts'
 
 type Edit = readonly [find: string, replace: string]
 
-/** Records a copy of a model, and returns the check of that copy with some edits. */
-const recorded = async (model: string, flags: string, ...first: readonly Edit[]) => {
+/** Records a copy of a built-in model or of a file, with the first level only. Returns the check of that copy with further edits. */
+const recorded = async (model: string | URL, ...first: readonly Edit[]) => {
   const { folder, locksim } = commandIn({
     'package.json': '{ "type": "module" }',
     'records/.keep': '',
   })
-  await locksim(`new mine --from ${model}`)
   const path = join(folder, 'mine.ts')
-  const copy = readFileSync(path, 'utf8')
-  const write = (edits: readonly Edit[]): void => {
-    for (const [find] of edits) expect(copy).toContain(find)
-    writeFileSync(
-      path,
-      edits.reduce((text, [find, replace]) => text.replace(find, replace), copy),
-    )
+  if (typeof model === 'string') await locksim(`new mine --from ${model}`)
+  const copy = readFileSync(typeof model === 'string' ? path : model, 'utf8')
+  const edited = (text: string, [find, replace]: Edit): string => {
+    expect(text).toContain(find)
+    return text.replace(find, replace)
   }
-  write(first)
-  expect(await locksim(`check records --only ./mine.ts --update ${flags}`)).toMatchObject({
-    code: 0,
-  })
+  writeFileSync(path, first.reduce(edited, copy))
+  const update = await locksim('check records --only ./mine.ts --update --runs 5 --effort 0')
+  expect(update).toMatchObject({ code: 0 })
   return (...edits: readonly Edit[]) => {
-    write([...first, ...edits])
+    writeFileSync(path, [...first, ...edits].reduce(edited, copy))
     return locksim('check records --workers 1 --trust')
   }
 }
 
-const FIRST_LEVEL = '--runs 5 --effort 0'
-
 describe('the first level', () => {
   it('lets a waiter die in the middle of a queue', async () => {
     const patient: Edit = ['patienceMs: duration(60_000', 'patienceMs: duration(3_600_000']
-    const check = await recorded('zk-sequential', FIRST_LEVEL, patient)
+    const check = await recorded('zk-sequential', patient)
     const expired = "if (event?.state === 'Expired') return undefined"
     const { code, text } = await check([
       expired,
@@ -49,7 +43,7 @@ describe('the first level', () => {
   })
 
   it('lets a request of a sweeper fail', async () => {
-    const check = await recorded('db-insert-sweeper', FIRST_LEVEL)
+    const check = await recorded('db-insert-sweeper')
     const { code, text } = await check(['if (!old.ok) continue', 'if (!old.ok) return'])
     expect(text).toMatch(/violates liveness.*sweeper/)
     expect(code).toBe(1)
@@ -87,9 +81,18 @@ describe.each<[string, string, Edit, RegExp]>([
     ],
     /without being told/,
   ],
+  [
+    'only the first lost connection of a session is reported',
+    'curator-mutex',
+    [
+      "yield* listener('SUSPENDED')",
+      "if (curator.warned !== curator.zookeeper) yield* listener('SUSPENDED')\ncurator.warned = curator.zookeeper",
+    ],
+    /When the holder is cut off some time after it has had to reconnect/,
+  ],
 ])('if %s in %s', (_what, model, edit, words) => {
   it('the first level fails the check', async () => {
-    const { code, text } = await (await recorded(model, FIRST_LEVEL))(edit)
+    const { code, text } = await (await recorded(model))(edit)
     expect(text).toMatch(words)
     expect(code).toBe(1)
   })
@@ -97,10 +100,13 @@ describe.each<[string, string, Edit, RegExp]>([
 
 describe('tuning', () => {
   it('passes with another lease or period of a sweeper, but not with a much slower one', async () => {
-    const check = await recorded('db-insert-sweeper', FIRST_LEVEL)
+    const check = await recorded('db-insert-sweeper')
     const period = (ms: number): Edit => ['periodMs: duration(10_000', `periodMs: duration(${ms}`]
     const longer: Edit = ['leaseMs: duration(30_000', 'leaseMs: duration(33_000']
-    expect(await check(longer)).toMatchObject({ code: 0 })
+    expect(await check(longer)).toMatchObject({
+      code: 0,
+      text: expect.stringMatching(/the lease has changed, so .* until you run --update/),
+    })
     expect(await check(period(8_000))).toMatchObject({ code: 0 })
     expect(await check(period(60_000))).toMatchObject({
       code: 1,
@@ -108,19 +114,30 @@ describe('tuning', () => {
     })
   })
 
-  it('passes if it only brings an old defect to light, but not together with a mistake', async () => {
-    const check = await recorded('redis-token-list', '--runs 200 --effort 0')
-    const tuned: Edit = ['patienceMs: duration(60_000', 'patienceMs: duration(48_000']
-    expect(await check(tuned)).toMatchObject({
-      code: 0,
-      text: expect.stringContaining('this also happens with the recorded values'),
+  describe('that brings an old defect to light', () => {
+    const model = new URL('stops-asking.mjs', import.meta.url)
+    const patience = (from: string, to: string): Edit => [`duration(${from}`, `duration(${to}`]
+    const tuned = patience('50_000', '30_000')
+    const EXCUSE = 'this also happens with the recorded values'
+
+    it('passes with a note that names the defect', async () => {
+      const { code, text } = await (await recorded(model))(tuned)
+      expect(text).toContain(`${EXCUSE}: deadlock-freedom is violated`)
+      expect(code).toBe(0)
     })
-    const blind: Edit = [
-      'const popped = yield*',
-      'if (made.ok && made.value === 0) return {}\nconst popped = yield*',
-    ]
-    const { code, text } = await check(tuned, blind)
-    expect(text).not.toContain('this also happens')
-    expect(code).toBe(1)
+
+    it('fails together with a mistake, and then excuses nothing', async () => {
+      const blind: Edit = ['deleteIfEquals(me.lock, owner)', 'del(me.lock)']
+      const { code, text } = await (await recorded(model))(tuned, blind)
+      expect(text).not.toContain(EXCUSE)
+      expect(code).toBe(1)
+    })
+
+    it('fails if the value has changed by more than a factor of two', async () => {
+      const check = await recorded(model, patience('50_000', '150_000'))
+      const { code, text } = await check(patience('150_000', '30_000'))
+      expect(text).toContain('violates liveness')
+      expect(code).toBe(1)
+    })
   })
 })
