@@ -3,7 +3,7 @@ import { defineAlgorithm, duration, redisOwners, sleep, spawn, stop } from 'lock
 
 const [TTL_MS, POLL_MS, FOR_EVER_MS] = [10_000, 1_000, 1e9]
 
-export default defineAlgorithm({
+export const stopsAsking = defineAlgorithm({
   name: 'stops-asking',
   summary: 'a renewed lease',
   sources: [],
