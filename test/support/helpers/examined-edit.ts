@@ -6,6 +6,7 @@ import {
   examinationToRecord,
 } from '../../../runs/commands/check/examined-differences.ts'
 import type { LockTask } from '../../../runs/commands/check/lock-task.ts'
+import { compareSituations } from '../../../runs/commands/check/situation-differences.ts'
 import { Runner } from '../../../runs/engine/runner/runner.ts'
 import type { SearchDeadline } from '../../../runs/engine/runner/runner.ts'
 import { examine } from '../../../runs/explain/examine/examine.ts'
@@ -16,20 +17,28 @@ import { realModule } from './real-module.ts'
 const lockOf = async (source: string) =>
   (await loadAlgorithms([realModule({ 'my.sim.mjs': source })]))[0] as AnyAlgorithm
 
+const FIRST_LEVEL = { effort: 0, isCompared: true }
+
 const records = new Map<string, ReturnType<typeof examinationToRecord>>()
 
 /** The differences and notes for an edit of correct real code, up to a change of its profile or its first defect. */
 export const examineEdit = async (before: string, after: string) => {
   if (!records.has(before)) {
     const original = await lockOf(before)
-    records.set(before, examinationToRecord(original, examine(new Runner(original), { effort: 0 })))
+    records.set(before, examinationToRecord(original, examine(new Runner(original), FIRST_LEVEL)))
   }
   const lock = await lockOf(after)
+  const record = { ...records.get(before), parameters: {} }
+  const task = { record, budget: { parameters: {}, service: {} } } as LockTask
   const examineLock = (deadline?: SearchDeadline) =>
-    examine(new Runner(lock, { deadline }), { endsAtDefect: true, effort: 0 })
-  const compare = (now: Examined) =>
-    compareExamination(new Runner(lock), { record: records.get(before) } as LockTask, now)
+    examine(new Runner(lock, { deadline }), { ...FIRST_LEVEL, endsAtDefect: true })
+  const compare = (now: Examined) => compareExamination(new Runner(lock), task, now)
   // Without any time, an examination only measures the profile.
   const byProfile = compare(examineLock({ hasPassed: () => true, isFinite: true }))
-  return byProfile.differences.length > 0 ? byProfile : compare(examineLock())
+  if (byProfile.differences.length > 0) return byProfile
+  const examined = examineLock()
+  const byName = compare(examined)
+  if (byName.differences.length > 0) return byName
+  const { differences, notes } = compareSituations(new Runner(lock), task, examined)
+  return { differences, notes: [...byName.notes, ...notes] }
 }
