@@ -83,6 +83,13 @@ export const inject =
   (faults: readonly AnyFaultPlan[]): SceneEdit =>
   (scene) => ({ ...scene, faults: [...(scene.faults ?? []), ...faults] })
 
+/** The scene after a move, with the full length of its hold-up. */
+export const applied = (scene: Scene, { edits, holdUp }: Move): Scene =>
+  [...edits, ...(holdUp ? [inject(holdUp.faults(holdUp.forMs))] : [])].reduce(
+    (one, edit) => edit(one),
+    scene,
+  )
+
 export const amend =
   (fields: Partial<Scene>): SceneEdit =>
   (scene) => ({ ...scene, ...fields })
