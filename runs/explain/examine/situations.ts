@@ -69,11 +69,9 @@ export const newlyBroken = (
 ): readonly SuspectSituation[] => {
   const held = ({ situation }: BrokenSituation, aspect: Aspect): boolean =>
     situations[situationName(situation)]?.includes(aspect) === true
-  return ASPECTS.flatMap((aspect) =>
-    broken
-      .filter((one) => one.aspect === aspect && held(one, aspect))
-      .map((one) => ({ ...one, wasTold: held(one, 'told') })),
-  )
+  return broken
+    .filter((one) => held(one, one.aspect))
+    .map((one) => ({ ...one, wasTold: held(one, 'told') }))
 }
 
 /** A version as far as its lease is concerned. */
