@@ -45,6 +45,8 @@ export const scaledPlan = (plan: Plan, by: number): Plan => {
     faults: plan.faults.map((fault) => scaledFault(fault, by)),
     clocks: Object.fromEntries(clocks),
     workload: withEachWork(plan.workload, scale),
+    // Otherwise the run could end before a longer wait is long enough to count.
+    horizonMs: Math.max(plan.horizonMs, scale(plan.horizonMs)),
   }
   const scripts = plan.workload.scripts?.map((jobs) =>
     jobs.map((job) => ({
