@@ -42,6 +42,13 @@ describe('the first level', () => {
     expect(code).toBe(1)
   })
 
+  it('lets a waiter give up whose patience outlasts the long work', async () => {
+    const check = await recorded('redis-queue')
+    const { code, text } = await check(['yield* primary.lrem(queue, 0, element)', ''])
+    expect(text).toMatch(/violates liveness.*No fault is needed/)
+    expect(code).toBe(1)
+  })
+
   it('lets a request of a sweeper fail', async () => {
     const check = await recorded('db-insert-sweeper')
     const { code, text } = await check(['if (!old.ok) continue', 'if (!old.ok) return'])
@@ -117,7 +124,7 @@ describe('tuning', () => {
   describe('that brings an old defect to light', () => {
     const model = new URL('stops-asking.mjs', import.meta.url)
     const patience = (from: string, to: string): Edit => [`duration(${from}`, `duration(${to}`]
-    const tuned = patience('50_000', '30_000')
+    const tuned = patience('150_000', '90_000')
     const EXCUSE = 'this also happens with the recorded values'
 
     it('passes with a note that names the defect', async () => {
@@ -134,8 +141,8 @@ describe('tuning', () => {
     })
 
     it('fails if the value has changed by more than a factor of two', async () => {
-      const check = await recorded(model, patience('50_000', '150_000'))
-      const { code, text } = await check(patience('150_000', '30_000'))
+      const check = await recorded(model, patience('150_000', '300_000'))
+      const { code, text } = await check(patience('300_000', '90_000'))
       expect(text).toContain('violates liveness')
       expect(code).toBe(1)
     })

@@ -9,7 +9,7 @@ export const stopsAsking = defineAlgorithm({
   sources: [],
   claims: [],
   needs: { redis: 1 },
-  parameters: { patienceMs: duration(50_000, 'how long a waiter polls') },
+  parameters: { patienceMs: duration(150_000, 'how long a waiter polls') },
   gives: () => ({ token: false, validity: false }),
   leaseMs: () => TTL_MS,
   holdMaxMs: () => Infinity,

@@ -174,7 +174,7 @@ function* faultMoves(site: RequestSite, parent: ParentRun): Generator<Move> {
 /** The holder releases while this client waits. */
 function* besideHolder(site: RequestSite, holder: HoldSite, parent: ParentRun): Generator<Move> {
   const { attempt, atMs, sent } = site
-  const { leaseMs, shortMs, usualMs, fullMs } = parent.times
+  const { leaseMs, shortMs, usualMs, fullMs, lasts } = parent.times
   const { enteredMs, releasingMs = 0, revoked } = holder
   const freesAfterMs = Math.min(RACE_MS, (revoked?.atMs ?? releasingMs) - releasingMs)
   const between = endWorkAt(holder, (sent[0].handledMs ?? atMs) + 1 - freesAfterMs)
@@ -198,8 +198,15 @@ function* besideHolder(site: RequestSite, holder: HoldSite, parent: ParentRun): 
     yield firstLevelMove('lost', 'everywhere', changeJob(holder, { workMs: fullMs }), lost)
   }
   if (site.previous !== undefined) return
-  const next = arrive({ atMs: enteredMs + fullMs + 0.3 * leaseMs, workMs: shortMs })
-  yield moveOf('gives-up', 2, changeJob(holder, { workMs: fullMs }), ...giveUp(site), next)
+  const outwaited = (workMs: number) => [
+    changeJob(holder, { workMs }),
+    ...giveUp(site),
+    arrive({ atMs: enteredMs + workMs + 0.3 * leaseMs, workMs: shortMs }),
+  ]
+  yield moveOf('gives-up', 2, ...outwaited(fullMs))
+  // An acquire that blocks may have more patience than the long work takes.
+  if (lasts && attempt.enteredMs !== undefined && fullMs < LONG_OUTAGE_MS)
+    yield firstLevelMove('gives-up', 'patient', ...outwaited(LONG_OUTAGE_MS))
   // The client behind it must not take its departure for the release.
   const queue = [
     changeJob(holder, { workMs: fullMs }),
