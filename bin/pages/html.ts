@@ -22,9 +22,10 @@ import { InputError } from '../../runs/engine/plan/errors.ts'
 import { pageText } from '../../runs/output/html/page-text.ts'
 import { openInBrowser } from './browser.ts'
 import { EVENTS_SHOWN_MAX } from '../options/events-shown.ts'
-import { withLines } from '../../runs/explain/story/rerun.ts'
+import { inspected } from '../../runs/explain/story/inspected.ts'
 import type { PictureInput } from '../../runs/explain/story/picture/picture.ts'
 import { searchSimilar } from '../results/search-similar.ts'
+import type { Headline } from '../../runs/explain/story/picture/headline.ts'
 
 export interface HtmlOptions {
   readonly html?: string
@@ -98,20 +99,23 @@ const closestOr = async (input: WithAnswer<PictureInput>): Promise<ClosestRun | 
     : 'no similar run to compare with'
 }
 
-/** Writes the page of a run, opens it if requested, and returns the line that says where it is. */
+/** Writes the page of a run, opens it if requested, and returns the line that says where it is. `heading` replaces that of the run. */
 export const writeHtml = async (
   input: WithAnswer<PictureInput>,
   repeat: string,
   { path, open, compare }: HtmlTarget,
+  heading?: Pick<Headline, 'text' | 'detail'>,
 ): Promise<string> => {
   const events = input.events.slice(0, EVENTS_SHOWN_MAX)
-  const shown = withLines({ ...input, events })
+  const shown = inspected({ ...input, events })
   const closest = compare ? await closestOr(shown) : undefined
   const whyNone = typeof closest === 'string' ? [closest] : []
-  const text = pageText(
-    runPageOf(shown, { repeat, closest: typeof closest === 'string' ? undefined : closest }),
-  )
-  writeWhole(path, text)
+  const page = runPageOf(shown, {
+    repeat,
+    closest: typeof closest === 'string' ? undefined : closest,
+  })
+  const headline = { ...page.picture.headline, ...heading }
+  writeWhole(path, pageText({ ...page, picture: { ...page.picture, headline } }))
   const why = open ? await openInBrowser(resolve(path)) : undefined
   const notes = [
     ...(events.length < input.events.length ? [`only the first ${events.length} events`] : []),

@@ -33,7 +33,7 @@ import { styleOf, writePage } from '../terminal/paint.ts'
 import { answerSafely } from './search-similar.ts'
 
 /** How a run can be shown as text. */
-export const FORMATS = ['story', 'timeline', 'events'] as const
+export const FORMATS = ['story', 'sequence', 'mermaid', 'timeline', 'events'] as const
 
 /** How to show the run. */
 export interface OutputOptions {
@@ -141,18 +141,25 @@ export const writeRun = async (
 ): Promise<void> => {
   // Before any output, so that an error is the only one.
   const place = html && (await (await import('../pages/html.ts')).writeHtml(run, repeat, html))
-  if (warning !== undefined && !json)
+  // Mermaid would refuse anything besides its diagram.
+  if (warning !== undefined && format === 'mermaid') io.err(`locksim: ${printable(warning)}\n`)
+  else if (warning !== undefined && !json)
     writePage(pageOf(statement('failed', warning, styleOf(io))), io)
   if (json) writeJson(value(), io)
   else if (format === 'events') writePage(eventList(run.events, styleOf(io)), io)
-  else {
+  else if (format === 'sequence' || format === 'mermaid') {
+    const { diagramOf } = await import('./show-sequence.ts')
+    const text = diagramOf(run, format, full, styleOf(io))
+    if (format === 'mermaid') io.out(text)
+    else writePage(text, io)
+  } else {
     const sequence = await sequenceTextOf(run.plan)
     const show = format === 'timeline' ? runTimeline : full ? runReport : runBrief
     const input = { ...run, story: storyOf(run), repeat, sequence, cell, docs: DOCS }
     writePage(show(input, styleOf(io)), io)
   }
   // With --json, standard output has one JSON value and nothing else.
-  if (place !== undefined) (json ? io.err : io.out)(place)
+  if (place !== undefined) (json || format === 'mermaid' ? io.err : io.out)(place)
 }
 
 /** Finds the answer on a run, writes it, and returns the exit code. */

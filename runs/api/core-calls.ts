@@ -26,6 +26,7 @@ export const RUN_OPTIONS: OptionNames<RunOptions> = {
   step: true,
   requested: true,
   log: true,
+  inspect: true,
   stopNoticed: true,
   deadline: true,
   until: true,

@@ -42,7 +42,19 @@ export type { Message } from '../explain/story/picture/message-lines.ts'
 export type { Operation } from '../explain/story/picture/operations.ts'
 export type { Span } from '../explain/story/picture/span.ts'
 export type { Vote } from '../explain/story/picture/votes.ts'
+export type { Wait } from '../explain/story/picture/wait-spans.ts'
 export type { Anchor, Scale } from '../explain/story/picture/scale.ts'
+export type {
+  LaneMark,
+  LaneStatus,
+  Sequence,
+  SequenceFold,
+  SequenceLane,
+  SequenceStep,
+  SourceLines,
+  StateEntry,
+  StepReply,
+} from '../explain/story/sequence/sequence-data.ts'
 export type { ClosestRun, CopyText, RunPage, RunPageOptions } from '../commands/play/run-page.ts'
 export { closestRunOf } from '../commands/play/closest-run.ts'
 

@@ -12,7 +12,7 @@ import { withEvents } from './format-run.ts'
 import { repeatPlan } from '../user-code/load/defined-at.ts'
 import { pageText } from '../output/html/page-text.ts'
 import type { RunResult } from '../engine/run/run-plan.ts'
-import { withLines } from '../explain/story/rerun.ts'
+import { inspected } from '../explain/story/inspected.ts'
 
 /** How to show a run as a page. */
 export interface HtmlReportOptions {
@@ -32,7 +32,7 @@ export const pageDataOf = (
   { events, guarantee: explained, compare = false, repeat = repeatPlan(result) }: HtmlReportOptions,
   known?: AnswerOptions['known'],
 ): RunPage => {
-  const input = withAnswer({ ...withLines(withEvents(result, events)), explained }, { known })
+  const input = withAnswer({ ...inspected(withEvents(result, events)), explained }, { known })
   const closest = compare ? closestRunOf(input, result.algorithm) : undefined
   return runPageOf(input, { repeat, closest })
 }

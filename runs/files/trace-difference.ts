@@ -24,8 +24,18 @@ const IGNORED = ['source', 'checksum', 'defective']
 const withoutLineEnds = (_name: string, value: unknown): unknown =>
   typeof value === 'string' ? value.replaceAll('\r', '') : value
 
-const eventIn = (line: string): object =>
-  IGNORED.reduce(omitted, JSON.parse(line, withoutLineEnds) as Record<string, unknown>)
+type Fields = Record<string, unknown>
+
+const withoutIgnored = (fields: Fields): Fields => IGNORED.reduce(omitted, fields)
+
+const eventIn = (line: string): object => {
+  const event = withoutIgnored(JSON.parse(line, withoutLineEnds) as Fields)
+  // Each message of a peer names its line, too.
+  const { kind, sent } = event
+  return kind === 'peer-stepped' && Array.isArray(sent)
+    ? { ...event, sent: sent.map(withoutIgnored) }
+    : event
+}
 
 /** Whether two trace lines are the same event. The order of fields and white space do not matter. */
 export const isSameLine = (one: string, other: string): boolean =>

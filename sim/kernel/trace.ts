@@ -384,8 +384,8 @@ export const TRAFFIC = {
     body,
     /** The fields of its state that have changed, with their new values; for `start`, all fields. */
     changes,
-    /** The messages that it has sent to other nodes. */
-    sent: v.array(v.object({ ...sent, body })),
+    /** The messages that it has sent to other nodes, each with the line that sent it, if that is in a file. */
+    sent: v.array(v.object({ ...sent, body, source: v.exactOptional(text) })),
     /** The timers that it has set. */
     timers: v.exactOptional(v.array(v.object({ ms: number, body }))),
     /** Set if it has called `enter`. */

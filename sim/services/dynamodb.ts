@@ -258,5 +258,11 @@ export const dynamodb = defineService({
     }
   },
 
+  contents: ({ items }: DynamoDbState) =>
+    [...items].map(([key, { item, origin }]) => ({
+      name: `item ${key}`,
+      value: item,
+      owner: origin.client,
+    })),
   view: (state: DynamoDbState): DynamoDbView => ({ item: (key) => state.items.get(key) }),
 })

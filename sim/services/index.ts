@@ -14,6 +14,7 @@ import type { AnyService } from './service.ts'
 
 export * from './service.ts'
 export type * from './machine.ts'
+export type { Content } from './contents.ts'
 export type { ConsulClient } from './consul/client.ts'
 export type { DynamoDbClient, DynamoDbTable, Item as DynamoDbItem } from './dynamodb.ts'
 export type { EtcdClient } from './etcd/client.ts'

@@ -14,6 +14,7 @@ import type {
 } from '../kernel/index.ts'
 import type { Wire } from './machine.ts'
 import type { ServerLog } from './server-log.ts'
+import type { Content } from './contents.ts'
 
 /**
  * One connection of one client process to one server. Compared by identity. A client that restarts after a crash has new connections; a
@@ -279,6 +280,11 @@ export interface Service<State, Body, PeerBody, Options, Client, View> {
    * changes.
    */
   view(state: State): View
+  /**
+   * What one server stores, for the state pane of a page. It must not change the state. Without it,
+   * the pane lists the fields of the state.
+   */
+  contents?(state: State): readonly Content[]
 }
 
 /** Defines a service; the compiler checks its shape and keeps its types. */

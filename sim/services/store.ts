@@ -237,4 +237,12 @@ export const store = defineService({
   },
 
   view: (state: StoreState): StoreView => state,
+
+  contents: ({ value, highestToken, hosts }: StoreState) =>
+    hosts === undefined
+      ? [
+          { name: 'counter', value },
+          ...(highestToken < 0 ? [] : [{ name: 'highest token', value: highestToken }]),
+        ]
+      : [...hosts].map(([name, memory]) => ({ name, value: memory })),
 })

@@ -15,6 +15,7 @@ import { isBuiltIn, services } from '../services/index.ts'
 import type {
   AnyService,
   Connection,
+  Content,
   Disk,
   Input,
   Outbox,
@@ -214,7 +215,7 @@ export class Server implements Outbox {
     const fields = before && changedTexts(before, fieldTexts(state))
     if (fields !== undefined && fields.length > 0)
       this.world.traffic(this.node, { kind: 'state-changed', fields })
-    if (this.world.kernel.recording) this.world.config.observer.handled?.(this)
+    if (this.world.kernel.recording) this.world.config.observer.handled?.(this, input)
     const { cause } = this
     if (cause !== undefined) {
       this.cause = undefined
@@ -244,6 +245,25 @@ export class Server implements Outbox {
     if (localMs !== undefined) return clock.whenShows(localMs, nowMs)
     const wallMs = service.leaseEndWallMs?.(state, hold)
     return wallMs === undefined ? undefined : node.wall.whenShows(wallMs, nowMs)
+  }
+
+  /** What it stores, with true times. */
+  contents(): readonly Content[] {
+    const { service, state, clock, node } = this
+    const { nowMs } = this.world.kernel
+    const listed = callService(service, this.place(), 'contents', () => service.contents?.(state))
+    if (listed === undefined)
+      return [...fieldTexts(state)].map(([name, value]) => ({ name, value }))
+    return listed.map((one) => {
+      if (one.expiresAtMs === undefined) return one
+      const own = one.isWallTime === true ? node.wall : clock
+      // A time that has passed stays in the past.
+      const leftMs = one.expiresAtMs - own.read(nowMs)
+      return {
+        ...one,
+        expiresAtMs: leftMs < 0 ? nowMs + leftMs : own.whenShows(one.expiresAtMs, nowMs),
+      }
+    })
   }
 
   /** An input from an external authority: a paused process reads it after it resumes, a crashed one never. */

@@ -42,7 +42,9 @@ export interface Observer {
   /** A request gave more time to data of other clients; `without` is the server's view without them. */
   prolonged?(server: Server, by: Origin, without: unknown): void
   /** While a full trace is recorded: a server has handled an input, or one of its clocks has changed. */
-  handled?(server: Server): void
+  handled?(server: Server, input?: Input<unknown, unknown>): void
+  /** While a run is inspected: the handler of a peer uses its state at this line. */
+  readonly handlerRan?: ((line: string) => void) | undefined
   /** The code of the lock has looked for SIGTERM, or handles it. */
   stopNoticed?(): void
   /** A process for which nobody waits has returned. Only called while traffic is recorded. */

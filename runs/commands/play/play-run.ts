@@ -9,7 +9,7 @@ import { repeatLine, situationIn } from '../../engine/plan/repeat.ts'
 import type { RunRequest } from '../../engine/plan/repeat.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import type { ExitCode } from '../../engine/run/outcome.ts'
-import { Runner } from '../../engine/runner/runner.ts'
+import { runInspected } from '../../explain/story/inspected.ts'
 import { runPageOf } from './run-page.ts'
 import type { RunPage } from './run-page.ts'
 import { controlsOf } from './controls.ts'
@@ -54,12 +54,12 @@ export const playRun = (played: Played, isDraft = false): PlayedRun => {
   refuseLargePlan(plan)
   const algorithm = algorithmNamed(plan.algorithm)
   const eventsMax = Math.min(plan.eventsMax, EVENTS_MAX)
-  const { result, events } = new Runner(algorithm).run({ ...plan, eventsMax }, 'trace')
+  const { result, shown } = runInspected(algorithm, { ...plan, eventsMax })
   refuseCutRun(plan, result.why)
   const { setup, hash, landed } = result
   // A repair takes some twenty runs. Small drafts get it too, so that the page does not jump.
   const effort = isDraft && result.events > EVENTS_MAX / 20 ? 'none' : 'repair'
-  const answered = withAnswer({ ...result, plan, events }, { effort })
+  const answered = withAnswer({ ...result, ...shown, plan }, { effort })
   return {
     ...runPageOf(answered, { repeat }),
     hash,

@@ -7,13 +7,19 @@ import { isPathReference } from '../../engine/plan/reference.ts'
 import { commandLine } from '../../engine/plan/repeat.ts'
 import { sparsePlan } from '../../engine/plan/sparse.ts'
 import { decides } from '../../engine/run/outcome.ts'
-import { mermaidOf } from '../../explain/story/mermaid.ts'
-import { printableJson } from '../../engine/plan/printable.ts'
+import { withPeerNames } from '../../engine/plan/peer-names.ts'
+import { failureIn } from '../../explain/story/failure.ts'
+import { mermaidText } from '../../explain/story/mermaid.ts'
+import type { Sequence } from '../../explain/story/sequence/sequence-data.ts'
+import { sequenceOf } from '../../explain/story/sequence/sequence.ts'
+import { printable, printableJson } from '../../engine/plan/printable.ts'
 import { drawPicture } from '../../explain/story/picture/picture.ts'
 import type { Picture, PictureInput } from '../../explain/story/picture/picture.ts'
 import { storyOf } from '../../explain/story/story.ts'
 import type { Story } from '../../explain/story/story.ts'
 import { testOf } from '../../explain/story/test-source.ts'
+import type { Failure } from '../../explain/story/failure.ts'
+import { isDefect } from '../../engine/endings/endings.ts'
 
 /** A text that readers can copy. */
 export interface CopyText {
@@ -33,6 +39,10 @@ export interface ClosestRun {
 /** The data of the page. */
 export interface RunPage {
   readonly picture: Picture
+  /** The steps of the run, with state and source. The data of the servers and the source come from `htmlReport` and `playRun`. */
+  readonly sequence: Sequence
+  /** For a defect: what its requests show. */
+  readonly cause?: string
   readonly copies: readonly CopyText[]
   readonly closest?: ClosestRun
   /** The command that runs it again with the options of the advice. */
@@ -64,24 +74,55 @@ const guaranteeFor = (input: WithAnswer<PictureInput>): string | undefined => {
 export const pictureOf = (run: PictureInput, story?: Story): Picture =>
   drawPicture(withAnswer(run), story)
 
+/** The texts of a picture with the numbers of the model, and the headline that says whether the run is within its assumptions. */
+const inPeerTerms = (picture: Picture, failure: Failure | undefined): Picture => {
+  const { headline, moments, verdicts } = picture
+  const isOutside = failure?.ending !== undefined && !isDefect(failure.ending.name)
+  const text = failure?.headline.slice(0, -1) ?? headline.text
+  const detail = failure?.remarks.join(' ').slice(0, -1) || headline.detail
+  return {
+    ...picture,
+    headline: {
+      ...headline,
+      text: printable(withPeerNames(text)),
+      ...(detail && { detail: withPeerNames(detail) }),
+    },
+    moments: moments.map((one) => ({ ...one, text: withPeerNames(one.text) })),
+    verdicts: verdicts.map((one) => ({
+      ...one,
+      isDocumented: one.isDocumented && !(isOutside && one.verdict === 'violated'),
+      evidence: withPeerNames(one.evidence),
+      proof: one.proof.map(withPeerNames),
+    })),
+  }
+}
+
 /** The page of a run. */
 export const runPageOf = (run: PictureInput, { repeat, closest }: RunPageOptions = {}): RunPage => {
   const input = withAnswer(run)
   const plan = sparsePlan(input.plan)
   const story = storyOf(input)
   const guarantee = guaranteeFor(input)
-  const picture = drawPicture(input, story)
+  const failure = failureIn(input, story)
+  const drawn = drawPicture(input, story)
+  const picture = input.setup.lock.peers ? inPeerTerms(drawn, failure) : drawn
+  const sequence = sequenceOf(input, story, failure)
+  const cause =
+    failure?.repair?.cause ??
+    (failure?.harm === undefined ? undefined : failure.ending?.breach?.text)
   const withPlan = commandLine(['run', plan.algorithm, '--plan', printableJson(plan)])
   const options = picture.advice?.options
   // Other commands, such as `replay`, do not take these options.
   const changeable = repeat?.startsWith(`${commandLine(['run'])} `) === true ? repeat : withPlan
   return {
     picture,
+    sequence,
+    ...(cause === undefined ? {} : { cause: printable(cause) }),
     copies: [
       { name: 'Command', text: repeat ?? withPlan },
       { name: 'Plan', text: `${printableJson(plan, 2)}\n` },
       ...(guarantee === undefined ? [] : [{ name: 'Test', text: testOf(input.plan, guarantee) }]),
-      { name: 'Mermaid diagram', text: mermaidOf(story, input.answer.findings[0]?.guarantee) },
+      { name: 'Mermaid diagram', text: mermaidText(sequence) },
     ],
     ...(closest === undefined ? {} : { closest }),
     ...(options === undefined ? {} : { advised: `${changeable} ${options}` }),

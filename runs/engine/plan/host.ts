@@ -18,9 +18,9 @@ export interface Host {
   readonly lineIn: (module: string | undefined) => string | undefined
   /** The innermost line in a stack that belongs to this module or to a file beside it, e.g. `my-lock.ts:12`. */
   readonly lineInStack: (module: string, stack: string) => string | undefined
-  /** The path, as a user writes it, and the lines of a file that is named relative to a module. */
+  /** The path, as a user writes it, and the lines of a file that is named relative to a module, or of a built-in lock. */
   readonly readSource: (
-    module: string,
+    module: string | undefined,
     file: string,
   ) => { path: string; lines: readonly string[] } | undefined
   /** Whether printed commands are for the shells of Windows. */

@@ -1,9 +1,7 @@
 /** A plan numbers its clients from 1, and a model of peers its nodes from 0. Reports use the numbers that the states and messages have. */
 
-import { numberOfNode } from './lock-setup.ts'
-
 /** The `id` of the peer on a client's node. */
-export const idOfPeer = (client: string): number => numberOfNode(client) - 1
+export const idOfPeer = (client: string): number => Number(client.replace('client-', '')) - 1
 
 /** The name of that client in a plan. */
 export const clientOfPeer = (id: number): string => `client-${id + 1}`

@@ -24,6 +24,7 @@ import type {
   FaultPlan,
   Node,
   Origin,
+  Server,
   ServerLog,
   StopReason,
   TraceEvent,
@@ -62,6 +63,12 @@ export interface RunOptions<Guarantee extends string = GuaranteeName> {
   readonly log?: ServerLog & {
     sends(connection: Connection, caller: Caller | undefined): void
     returned(process: string, origin: Origin, atMs: number): void
+  }
+  /** @internal Receives what a diagram shows besides the trace. It needs `record`. */
+  readonly inspect?: {
+    /** Called at the start, after each input of the server, and when its clock has changed. */
+    readonly server: (server: Server, cause: string, atMs: number) => void
+    readonly handlerRan: (line: string) => void
   }
   /** Called when the lock's code looks for SIGTERM, or handles it. */
   readonly stopNoticed?: () => void
@@ -164,7 +171,11 @@ export const simulate = (plan: Plan, lock: AnyAlgorithm, options: RunOptions): R
       prolonged: (server, by, without) => workload.prolonged?.(server, by, without),
       stepped: (server, input) => workload.stepped?.(server, input),
       answered: replies?.see,
-      handled: (server) => workload.handled?.(server),
+      handlerRan: options.inspect?.handlerRan,
+      handled(server, input) {
+        options.inspect?.server(server, input?.kind ?? 'clock', world.kernel.nowMs)
+        workload.handled?.(server)
+      },
       returned: (name, origin) => options.log?.returned(name, origin, world.kernel.nowMs),
       stopNoticed: () => options.stopNoticed?.(),
       deadline: (afterMs) => options.deadline?.(afterMs),
@@ -215,6 +226,8 @@ export const simulate = (plan: Plan, lock: AnyAlgorithm, options: RunOptions): R
   })
   const { step } = options
   if (step !== undefined) for (const node of clients) reportSteps(world, node, 1, step)
+  if (options.inspect)
+    for (const server of world.servers) options.inspect.server(server, 'start', 0)
   workload.begin()
 
   const stopped = runWorld(world, plan, algorithm)

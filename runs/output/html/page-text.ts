@@ -37,6 +37,8 @@ export const dataText = (data: object): string => JSON.stringify(data).replace(U
  */
 export const pageText = (page: RunPage): string => {
   const template = readFileSync(builtFile('report.html'), 'utf8')
+  // The page draws the messages of its sequence.
+  const data = { ...page, picture: { ...page.picture, messages: [] } }
   // A function, because `$` has a meaning in a replacement text.
-  return template.replace(PLACE, () => withoutDownload(dataText(page)))
+  return template.replace(PLACE, () => withoutDownload(dataText(data)))
 }

@@ -13,6 +13,8 @@ if (page !== null) {
   render(
     <RunView
       picture={data.picture}
+      sequence={data.sequence}
+      cause={data.cause}
       copies={data.copies}
       closest={data.closest}
       advised={data.advised}

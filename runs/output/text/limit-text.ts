@@ -90,7 +90,8 @@ export const heldText = (answer: PauseAnswer): string => {
   return `no ${pauseNoun(answer)} up to ${spokenDuration(finding.longestMs)} breaks ${name} ${settingText(answer, finding)}`
 }
 
-const violatedWords = (answer: PauseAnswer, shortest: BreakingPause): LimitWords => {
+/** The answer if this pause breaks the lock. */
+export const violatedWords = (answer: PauseAnswer, shortest: BreakingPause): LimitWords => {
   const { name, finding } = answer
   const [noun, setting, store] = [
     pauseNoun(answer),

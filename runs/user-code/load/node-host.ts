@@ -8,7 +8,7 @@ import { redisSlot, sqlSlot } from '#sim'
 import { absoluteReference, relativeReference } from '../../files/module-path.ts'
 import { currentHost, useHost } from '../../engine/plan/host.ts'
 import { withoutTraps, withTraps } from '../traps/traps.ts'
-import { lineIn, lineInStack } from '../modules/lock-lines.ts'
+import { builtInSource, lineIn, lineInStack } from '../modules/lock-lines.ts'
 
 useHost({
   guarded: withTraps,
@@ -19,8 +19,8 @@ useHost({
   lineInStack,
   readSource: (module, file) =>
     withoutTraps(() => {
-      const path = resolve(module, '..', file)
-      if (!existsSync(path)) return undefined
+      const path = module === undefined ? builtInSource(file) : resolve(module, '..', file)
+      if (path === undefined || !existsSync(path)) return undefined
       return { path: relativeReference(path), lines: readFileSync(path, 'utf8').split(/\r\n?|\n/) }
     }),
   isWindows: process.platform === 'win32',

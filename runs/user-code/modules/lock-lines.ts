@@ -1,6 +1,6 @@
 /** Finds the line of a model on the stack. Users find the built-in locks in the folder `algorithms` of the package, not in its bundles. */
 
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { isOwnCode, PACKAGE_FOLDER } from '../../files/version.ts'
@@ -55,6 +55,14 @@ const lockLineOf = (file: string, line: number, column: number): string | undefi
     if (place !== undefined) return `${lock}:${place[1]}`
   }
   return undefined
+}
+
+/** The absolute path of a built-in lock, by the name of its file: `redlock.ts`. The files are sorted by service. */
+export const builtInSource = (file: string): string | undefined => {
+  const folder = join(PACKAGE_FOLDER, 'algorithms')
+  const all = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  const path = all.find((one) => basename(one) === file)
+  return path && join(folder, path)
 }
 
 const builtInLine = (frames: Frames): string | undefined => {

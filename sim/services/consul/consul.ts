@@ -32,6 +32,7 @@ import type {
 } from './requests.ts'
 import { createData, forgetLeadership, forgetMemory } from './state.ts'
 import type { ConsulAsked, ConsulData, ConsulMachine, ConsulReplica } from './state.ts'
+import { roleAmong } from '../contents.ts'
 
 /** The state that checkers can read. Of several servers, the one that has applied most is the most recent. */
 export interface ConsulView {
@@ -293,6 +294,25 @@ export const consul = defineService({
   },
 
   client: consulClient,
+
+  contents: ({ raft, leads, data: { keys, sessions, timers, delays } }: ConsulReplica) => [
+    ...roleAmong(raft.size, leads > 0 ? 'leader' : 'follower'),
+    ...[...keys].map(([key, { value, session, origin }]) => ({
+      name: `key ${key}`,
+      value: { value, session },
+      owner: session === '' ? undefined : origin?.client,
+    })),
+    ...[...sessions].map(([id, { node }]) => ({
+      name: `session ${id}`,
+      value: `of ${node}`,
+      expiresAtMs: timers.get(id),
+    })),
+    ...[...delays].map(([key, expiresAtMs]) => ({
+      name: `lock-delay ${key}`,
+      value: '',
+      expiresAtMs,
+    })),
+  ],
 
   view: (replica): ConsulView => ({
     applied: () => replica.applied,

@@ -10,6 +10,7 @@ import { expiredAt, leaseEndMs } from './leases.ts'
 import type { EtcdOptions, EtcdState } from './machine.ts'
 import { machine } from './machine.ts'
 import type { Body, Command } from './protocol.ts'
+import { roleAmong } from '../contents.ts'
 
 /**
  * The committed keys of one server. They are kept while the server is down, because committed data are on the disks of a majority. Of
@@ -67,6 +68,19 @@ export const etcd = defineService({
     return undefined
   },
   client: newEtcdClient,
+
+  contents: ({ raft, leads, data: { space, lessor, watchers } }: EtcdState) => [
+    ...roleAmong(raft.size, leads > 0 ? 'leader' : 'follower'),
+    ...[...space.keys].map(([key, { kv, origin }]) => ({
+      name: `key ${key}`,
+      value: `${kv.value === '' ? '' : `${kv.value}, `}created at revision ${kv.createRevision}${kv.lease === 0 ? ', no lease' : `, lease ${kv.lease}`}`,
+      expiresAtMs: lessor && leaseEndMs(lessor, kv.lease),
+      owner: origin?.client,
+      waiters: [...watchers].flatMap(([{ client }, one]) =>
+        (one.prefix ? key.startsWith(one.key) : key === one.key) ? client : [],
+      ),
+    })),
+  ],
 
   view: (state): EtcdView => ({
     isLeader: () => state.up && state.leads > 0,

@@ -20,6 +20,7 @@ import { isRetransmission, keepRelaying, nextRelayMs, relay } from './relay.ts'
 import type { HazelcastCommand, HazelcastOptions, HazelcastRequest } from './requests.ts'
 import { createData, forgetMemory } from './state.ts'
 import type { HazelcastMachine, HazelcastReplica } from './state.ts'
+import { roleAmong } from '../contents.ts'
 
 /** The state that checkers can read. Of several members, the one that has applied most is the most recent. */
 export interface HazelcastView {
@@ -190,6 +191,22 @@ export const hazelcast = defineService({
   },
 
   client: hazelcastClient,
+
+  contents: ({ raft, leads, data: { locks, sessions } }: HazelcastReplica) => [
+    ...roleAmong(raft.size, leads > 0 ? 'leader' : 'follower'),
+    ...[...locks].map(([name, { owner, count, queue }]) => ({
+      name: `lock ${name}`,
+      value: owner === undefined ? 'free' : { session: owner.session, fence: owner.fence, count },
+      owner: owner?.origin.client,
+      waiters: queue.map(({ origin }) => origin.client),
+    })),
+    ...[...sessions].map(([id, { expiresAtMs }]) => ({
+      name: `session ${id}`,
+      value: '',
+      expiresAtMs,
+      isWallTime: true,
+    })),
+  ],
 
   view: (replica): HazelcastView => ({
     applied: () => replica.applied,

@@ -237,5 +237,12 @@ export const memcached = defineService<
   wakeAtMs,
   leaseEndMs,
   client: memcachedClients,
+  contents: ({ items }) =>
+    [...items].map(([key, { value, expiresInSecond, origin }]) => ({
+      name: `key ${key}`,
+      value,
+      expiresAtMs: expiresInSecond * SECOND_MS,
+      owner: origin.client,
+    })),
   view: (state) => ({ item: (key) => state.items.get(key) }),
 })

@@ -115,6 +115,14 @@ export const participant = defineService({
 
   client: participantClient,
 
+  contents: ({ transactions, locks }: ParticipantState) => [
+    ...[...transactions].map(([name, { stage }]) => ({
+      name: `transaction ${name}`,
+      value: stage,
+    })),
+    ...[...locks].map(([row, { name }]) => ({ name: `row ${row}`, value: `locked by ${name}` })),
+  ],
+
   view: (state: ParticipantState): ParticipantView => ({
     stageOf: (transaction) => state.transactions.get(transaction)?.stage ?? 'initial',
     lockedBy: (row) => state.locks.get(row)?.name,

@@ -11,6 +11,7 @@ import type { Body, Peer } from './protocol.ts'
 import { onClosed, onRequest } from './requests.ts'
 import type { ZooKeeperOptions, ZooKeeperState } from './state.ts'
 import { createState, isServing } from './state.ts'
+import { zooKeeperContents } from './contents.ts'
 
 /** A child of a node, for the checkers. */
 interface ChildView {
@@ -114,6 +115,7 @@ export const zookeeper = defineService({
   },
 
   client: newZooKeeperClient,
+  contents: zooKeeperContents,
 
   view: (state): ZooKeeperView => ({
     isLeader: () => state.up && state.mode.role === 'leading' && isServing(state),

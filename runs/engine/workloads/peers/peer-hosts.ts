@@ -32,6 +32,9 @@ type InvariantFailure = Omit<Extract<Fact, { kind: 'invariant-failed' }>, 'kind'
 const QUIET_MS = 125
 const LAST_STEPS = 4
 
+/** Each use of a field then takes a stack trace. */
+const WATCHED_STEPS_MAX = 1_000
+
 /** The peers of one run. */
 export class PeerHosts {
   private readonly lock: PeerLock
@@ -123,9 +126,10 @@ export class PeerHosts {
     const { node, stepper, state } = member
     try {
       if (!world.kernel.recording) return stepper.step(state, input)
-      let source: string | undefined
-      const entering = (): void => void (source = world.config.lineNow?.())
-      const effects = stepper.step(copyOfData(state, 'state'), input, entering)
+      const lines: Record<'enter' | 'send', (string | undefined)[]> = { enter: [], send: [] }
+      const effects = stepper.step(this.watched(copyOfData(state, 'state')), input, (call) =>
+        lines[call].push(world.config.lineNow?.()),
+      )
       const nameOf = (id: number): string => (clients[id] as Node).name
       world.traffic(node, {
         kind: 'peer-stepped',
@@ -136,10 +140,13 @@ export class PeerHosts {
           message: world.messages + index + 1,
           to: nameOf(to),
           body,
+          ...given({ source: lines.send[index] }),
         })),
         ...(effects.timers.length > 0 && { timers: [...effects.timers] }),
         ...(effects.entries > 0 && { enters: true }),
-        ...given({ source: effects.thrown ? this.lineOf(effects.thrown.error) : source }),
+        ...given({
+          source: effects.thrown ? this.lineOf(effects.thrown.error) : lines.enter.at(-1),
+        }),
       })
       return effects
     } catch (error) {
@@ -147,6 +154,31 @@ export class PeerHosts {
         ? error.at({ node: node.name, atMs: world.kernel.nowMs })
         : error
     }
+  }
+
+  /** For the source pane: the lines that use a field of the state show which way a handler has taken. */
+  private watched(state: object): object {
+    const { lineNow, observer } = this.context.world.config
+    if (observer.handlerRan === undefined || this.steps > WATCHED_STEPS_MAX) return state
+    const use = (): void => {
+      const line = lineNow?.()
+      if (line !== undefined) observer.handlerRan?.(line)
+    }
+    // Not a proxy, which `structuredClone` would refuse.
+    for (const [field, first] of Object.entries(state)) {
+      let value: unknown = first
+      Object.defineProperty(state, field, {
+        get() {
+          use()
+          return value
+        },
+        set(next: unknown) {
+          use()
+          value = next
+        },
+      })
+    }
+    return state
   }
 
   private lineOf(error: unknown): string | undefined {

@@ -64,10 +64,10 @@ export class PeerStepper {
   /**
    * Changes `state`, and returns a copy of it, which shares nothing with the code of the model.
    *
-   * @param entering is called inside each call of `enter`
+   * @param acting is called inside each call of `enter`, and of `send` to another node
    * @throws SimulationError for a mistake that does not depend on the order of messages
    */
-  step(state: object, input: PeerInput, entering?: () => void): PeerEffects {
+  step(state: object, input: PeerInput, acting?: (call: 'enter' | 'send') => void): PeerEffects {
     const { machine, setup } = this
     const { id, n, others, parameters } = setup
     const own: unknown[] = []
@@ -83,8 +83,9 @@ export class PeerStepper {
         if (!Number.isInteger(to) || to < 0 || to >= n)
           throw new RangeError(`send() got ${String(to)}, but the nodes are 0 to ${n - 1}`)
         const body = copyOfData(message, 'message')
-        if (to === id) own.push(body)
-        else sent.push({ to, body })
+        if (to === id) return void own.push(body)
+        sent.push({ to, body })
+        acting?.('send')
       },
       after(ms, message) {
         if (!Number.isFinite(ms) || ms < 0)
@@ -93,7 +94,7 @@ export class PeerStepper {
       },
       enter() {
         entries++
-        entering?.()
+        acting?.('enter')
       },
     }
     try {

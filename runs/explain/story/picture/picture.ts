@@ -1,6 +1,6 @@
 /** The picture of a run as plain data: what each client believed, next to what was true. For the page and the timeline. */
 
-import { checkers } from '#checkers'
+import { checkers, isLiveness } from '#checkers'
 import type { Checker, VerdictName } from '#checkers'
 import type { TraceEvent } from '#sim'
 import type { RunToAnswer, WithAnswer } from '../../answer/run-answer.ts'
@@ -32,6 +32,8 @@ import type { Operation } from './operations.ts'
 import type { Span } from './span.ts'
 import { votesOf } from './votes.ts'
 import type { Vote } from './votes.ts'
+import { waitsOf } from './wait-spans.ts'
+import type { Wait } from './wait-spans.ts'
 
 /** A sentence at its moment. */
 export interface Moment extends Pick<Row, 'atMs' | 'text' | 'tone' | 'source' | 'times'> {
@@ -73,6 +75,8 @@ export interface Picture extends Holds, Transactions {
   readonly advice?: Advice
   readonly verdicts: readonly PictureVerdict[]
   readonly disturbances: readonly Disturbance[]
+  /** The times in which clients waited for the lock; empty unless liveness is what the headline is about. */
+  readonly waits: readonly Wait[]
   /** When the clock of each client reached a due time; left out if no work is due. */
   readonly dues?: readonly (Span & { readonly node: string })[]
   /** Left out unless the run is that of an operation. */
@@ -128,8 +132,16 @@ export const drawPicture = (input: WithAnswer<PictureInput>, story = storyOf(inp
       clash: clashOf(guarantee),
     })),
     ...holds,
+    // Among peers, no server could contradict a client.
+    ...(setup.lock.peers && {
+      beliefs: holds.beliefs.map((one) => ({
+        ...one,
+        truths: [{ fromMs: one.fromMs, toMs: one.toMs }],
+      })),
+    }),
     ...transactionsOf(events, endMs),
     disturbances: disturbancesOf(plan, withoutOwnEnds(events), endMs),
+    waits: main !== undefined && isLiveness(main.guarantee) ? waitsOf(events, endMs) : [],
     ...(style.jobSpansOf && { operation: style.jobSpansOf(events, endMs) }),
     ...(setup.due && {
       dues: events.flatMap(({ kind, node, atMs }) =>

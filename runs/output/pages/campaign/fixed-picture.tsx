@@ -14,7 +14,7 @@ export const FixedPicture = ({
   readonly picture: Picture
   readonly id: string
 }) => {
-  const view = { fromMs: 0, toMs: picture.endMs, messages: false, clocks: false }
+  const view = { fromMs: 0, toMs: picture.endMs, clocks: false }
   return (
     <div class="fixed-picture">
       {Object.entries(WIDTHS).map(([name, width]) => (

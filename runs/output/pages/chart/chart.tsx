@@ -12,7 +12,6 @@ import { InvariantLane, JobLane, KeyLane } from './job-lanes.tsx'
 import { LaneName } from './lane-name.tsx'
 import type { Lane } from './layout.ts'
 import { Ground, LockBand } from './lock-band.tsx'
-import { Messages } from './messages.tsx'
 import { Overlaps, OverlapTexts } from './overlaps.tsx'
 import { OwnClock } from './own-clock.tsx'
 import { ParticipantLane } from './participant-lane.tsx'
@@ -107,7 +106,6 @@ export const Chart = ({
       <DueMarks drawing={drawing} />
       <Signals drawing={drawing} />
       {data && <Writes drawing={drawing} lane={data} />}
-      {drawing.view.messages && <Messages drawing={drawing} />}
       <OverlapTexts drawing={drawing} />
       {layout.lanes.map((lane) => (
         <OwnClock drawing={drawing} lane={lane} />

@@ -97,6 +97,44 @@ const BeliefBar = ({
   )
 }
 
+/** The time in which a client asks for the lock and does not get it. A short wait has no room for its text. */
+const Waits = ({ drawing, lane }: OfLane) => {
+  const y = lane.top + lane.height / 2
+  const own = drawing.picture.waits.filter(({ client }) => client === lane.name)
+  return (
+    <>
+      {visible(drawing, own).map((wait) => {
+        const { x, width } = barOf(drawing, wait)
+        const text =
+          wait.toMs >= drawing.picture.endMs
+            ? 'waits until the run ends'
+            : `waits for ${lengthText(wait.toMs - wait.fromMs)}`
+        const isDisturbed = drawing.picture.disturbances.some(
+          ({ node, fromMs, toMs }) =>
+            node === lane.name && fromMs < wait.toMs && toMs > wait.fromMs,
+        )
+        return (
+          <>
+            <line
+              x1={x}
+              x2={x + width}
+              y1={y}
+              y2={y}
+              class="waiting"
+              stroke={colourOf(drawing, lane.name)}
+            />
+            {fits(text, width) && !isDisturbed && (
+              <text x={x + width / 2} y={y - 8} text-anchor="middle" class="soft">
+                {text}
+              </text>
+            )}
+          </>
+        )
+      })}
+    </>
+  )
+}
+
 export const ClientLane = ({ drawing, lane }: OfLane) => {
   const { left } = drawing.layout
   const { name: client, top, height } = lane
@@ -110,6 +148,7 @@ export const ClientLane = ({ drawing, lane }: OfLane) => {
   return (
     <>
       <line x1={left} x2={endX(drawing)} y1={middle} y2={middle} class="life" />
+      <Waits drawing={drawing} lane={lane} />
       <Bands drawing={drawing} lane={lane} />
       {beliefs.flatMap(beliefParts).map((part) => (
         <BeliefBar drawing={drawing} lane={lane} part={part} pauses={pauses} />

@@ -36,21 +36,17 @@ export const shortfallOf = ({ operations }: Picture): string | undefined => {
 const SHORTFALL_PIXELS = 31
 
 /** The moments of a run that its scale gives room to. */
-const anchorsOf = (
-  {
-    beliefs,
-    grants,
-    disturbances,
-    operations,
-    doubts,
-    decisions,
-    messages,
-    operation,
-    moments,
-    setup,
-  }: Picture,
-  view: ChartView,
-): readonly Anchor[] => [
+const anchorsOf = ({
+  beliefs,
+  grants,
+  disturbances,
+  operations,
+  doubts,
+  decisions,
+  operation,
+  moments,
+  setup,
+}: Picture): readonly Anchor[] => [
   ...[...beliefs, ...doubts].flatMap(({ fromMs, toMs }) => [
     { atMs: fromMs, hasSign: true },
     { atMs: toMs, hasSign: false },
@@ -69,11 +65,6 @@ const anchorsOf = (
     ? moments
         .filter(({ node }) => setup.nodes.clients.includes(node))
         .map(({ atMs, isKey, request }) => ({ atMs, hasSign: isKey || request !== undefined }))
-    : []),
-  ...(view.messages
-    ? messages.flatMap(({ sentMs, arrivedMs = sentMs, repliedMs = sentMs }) =>
-        [sentMs, arrivedMs, repliedMs].map((atMs) => ({ atMs, hasSign: false })),
-      )
     : []),
 ]
 
@@ -111,10 +102,12 @@ export const drawingOf = ({
     id,
     scale:
       scale ??
-      foldedScale(
-        [picture, ...beside].flatMap((one) => anchorsOf(one, view)),
-        { fromMs: view.fromMs, toMs: view.toMs, left, right: right - tail },
-      ),
+      foldedScale([picture, ...beside].flatMap(anchorsOf), {
+        fromMs: view.fromMs,
+        toMs: view.toMs,
+        left,
+        right: right - tail,
+      }),
   }
 }
 

@@ -5,6 +5,7 @@ import { colourOf, textColourOf } from './drawing.ts'
 import type { Drawing } from './drawing.ts'
 import type { Lane } from './layout.ts'
 import { Icon } from './signs.tsx'
+import { withPeerNames } from '../../../engine/plan/peer-names.ts'
 
 const NAMES: Partial<Record<Lane['kind'], string>> = {
   lock: 'The lock',
@@ -33,7 +34,8 @@ export const LaneName = ({ drawing, lane }: { readonly drawing: Drawing; readonl
   const { kind, name, top, height } = lane
   const y = isNarrow ? top - 11 : top + height / 2
   const isClient = kind === 'client'
-  const text = NAMES[kind] ?? shorten(isClient ? titleOf(name) : name)
+  const own = isClient && drawing.picture.setup.lock.peers ? withPeerNames(name) : name
+  const text = NAMES[kind] ?? shorten(isClient ? titleOf(own) : name)
   return (
     <g>
       {isClient ? (
@@ -46,7 +48,7 @@ export const LaneName = ({ drawing, lane }: { readonly drawing: Drawing; readonl
             class="number"
             style={{ fill: textColourOf(drawing, name) }}
           >
-            {/\d+$/.exec(name)?.[0].slice(-2)}
+            {/\d+$/.exec(own)?.[0].slice(-2)}
           </text>
         </>
       ) : (

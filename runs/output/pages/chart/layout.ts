@@ -9,7 +9,6 @@ import type { Picture } from '../../../explain/story/picture/picture.ts'
 export interface ChartView {
   readonly fromMs: number
   readonly toMs: number
-  readonly messages: boolean
   readonly clocks: boolean
 }
 
@@ -66,19 +65,21 @@ export const layoutOf = (picture: Picture, view: ChartView, width: number): Layo
   const lanes: Lane[] = []
   const name = isNarrow ? 20 : 0
   // The sign of a crash is higher than its lane.
-  let top = isLock ? 6 : 14
+  let top = isLock && !picture.setup.lock.peers ? 6 : 14
   const add = (kind: Lane['kind'], lane: string, height: number, gap: number): void => {
     top += name
     lanes.push({ kind, name: lane, top, height })
     top += height + gap
   }
-  if (isLock) add('lock', 'lock', isNarrow ? 38 : 48, isNarrow ? 12 : 24)
+  // Peers have no servers that grant the lock.
+  if (isLock && !picture.setup.lock.peers)
+    add('lock', 'lock', isNarrow ? 38 : 48, isNarrow ? 12 : 24)
   const { operation } = picture
   for (const key of operation ? keysShown(operation, KEYS_MAX) : []) add('key', key, 20, 16)
   if (isLock || operation) {
     const servers = serversShown(
       picture,
-      (name) => view.messages || hasOwnTime(picture, name) || isInvolved(picture, name),
+      (name) => view.clocks || hasOwnTime(picture, name) || isInvolved(picture, name),
     )
     for (const server of servers) {
       const hasClock = view.clocks || hasOwnTime(picture, server)

@@ -230,6 +230,8 @@ export const Playground = ({
       )}
       <RunView
         picture={run.picture}
+        sequence={run.sequence}
+        cause={run.cause}
         copies={copies}
         closest={run.closest}
         advised={run.advised}

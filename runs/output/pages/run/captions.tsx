@@ -41,14 +41,14 @@ export const Captions = ({
   drawing,
   width,
   shown,
-  chosen,
+  isChosen,
   onChoose,
   onZoom,
 }: {
   readonly drawing: Drawing
   readonly width: number
   readonly shown: readonly Numbered[]
-  readonly chosen: number | undefined
+  readonly isChosen: (index: number) => boolean
   readonly onChoose: (index: number) => void
   readonly onZoom: (atMs: number) => void
 }) => {
@@ -63,7 +63,7 @@ export const Captions = ({
           {shown.map(({ index }, place) => (
             <path
               d={`M${anchors[place]},0 v6 L${(places.lefts[place] ?? 0) + 1},20 v6`}
-              class={index === chosen ? 'leader chosen' : 'leader'}
+              class={isChosen(index) ? 'leader chosen' : 'leader'}
             />
           ))}
         </svg>
@@ -79,9 +79,8 @@ export const Captions = ({
           >
             <button
               type="button"
-              aria-pressed={index === chosen}
+              aria-pressed={isChosen(index)}
               class={moment.isClash ? 'clashing' : ''}
-              data-event={index}
               onClick={() => onChoose(index)}
               onDblClick={() => onZoom(moment.atMs)}
             >

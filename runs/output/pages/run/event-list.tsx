@@ -19,11 +19,11 @@ export const eventsFound = ({ moments }: Picture, search: string): readonly numb
 /** The list, closed at first. */
 export const EventList = ({
   picture,
-  chosen,
+  isChosen,
   onChoose,
 }: {
   readonly picture: Picture
-  readonly chosen: number | undefined
+  readonly isChosen: (index: number) => boolean
   readonly onChoose: (index: number) => void
 }) => {
   const [isOpen, setOpen] = useState(false)
@@ -52,7 +52,7 @@ export const EventList = ({
               <li key={index} value={index + 1}>
                 <button
                   type="button"
-                  aria-pressed={index === chosen}
+                  aria-pressed={isChosen(index)}
                   class={moment.isClash ? 'clashing' : moment.tone}
                   onClick={() => onChoose(index)}
                 >

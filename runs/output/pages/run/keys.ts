@@ -1,74 +1,65 @@
-/** The keys of the page: arrows walk through the sentences, Escape shows the whole run, others switch what is shown. */
+/** The keys of the page: arrows walk through the steps, Escape shows the whole run, others zoom or switch what is shown. */
 
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import type { RefObject } from 'preact'
-import type { Picture } from '../../../explain/story/picture/picture.ts'
-import type { Choices } from './state.ts'
+import type { Walk } from '../viewer/walk.ts'
 
 /** What the keys change. */
 export interface KeyTargets {
-  readonly element: RefObject<HTMLElement | null>
-  readonly picture: Picture
-  readonly choices: Choices
-  readonly setChoices: (change: (before: Choices) => Choices) => void
+  readonly walk: Walk
+  /** The steps of the few sentences that explain the run, in order. */
+  readonly keySteps: readonly number[]
   readonly toWhole: () => void
-  readonly toggle: (name: 'messages' | 'clocks' | 'compare') => () => void
+  readonly toggleClocks: () => void
   readonly zoom: (factor: number) => void
 }
 
-/** The next event of the few that explain the run, or the first or last one. */
-export const nextEvent = (
-  { moments }: Picture,
-  current: number | undefined,
-  key: string,
-): number | undefined => {
-  const main = moments.flatMap(({ isKey }, index) => (isKey ? [index] : []))
-  switch (key) {
-    case 'ArrowRight':
-      return main.find((index) => index > (current ?? -1)) ?? main.at(-1)
-    case 'ArrowLeft':
-      return main.findLast((index) => index < (current ?? Infinity)) ?? main[0]
-    case 'Home':
-      return main[0]
-    case 'End':
-      return main.at(-1)
-    default:
-      return undefined
+/** The next of these steps in a direction, or the last one in it. */
+export const nextKeyStep = (
+  steps: readonly number[],
+  current: number,
+  by: 1 | -1,
+): number | undefined =>
+  by > 0
+    ? (steps.find((step) => step > current) ?? steps.at(-1))
+    : (steps.findLast((step) => step < current) ?? steps[0])
+
+const actionOf = (
+  { key, shiftKey, target }: KeyboardEvent,
+  targets: KeyTargets,
+): (() => void) | undefined => {
+  const { walk, keySteps, toWhole, toggleClocks, zoom } = targets
+  const step = walk.rows[walk.position]?.step ?? 0
+  const isOn = (selector: string): boolean => target instanceof Element && target.matches(selector)
+  if (isOn('input, textarea, select')) return undefined
+  const move = (by: 1 | -1) => (): void =>
+    shiftKey ? walk.choose(nextKeyStep(keySteps, step, by) ?? step) : walk.move(by)
+  const actions: Readonly<Record<string, () => void>> = {
+    ArrowRight: move(1),
+    ArrowLeft: move(-1),
+    // Elsewhere, these scroll the page.
+    ...(isOn('[role=listbox]') && { ArrowDown: move(1), ArrowUp: move(-1) }),
+    ...(!isOn('a, button, summary') && { Enter: () => walk.toggle(step) }),
+    Home: () => walk.move(-Infinity),
+    End: () => walk.move(Infinity),
+    Escape: toWhole,
+    c: toggleClocks,
+    '+': () => zoom(0.5),
+    '-': () => zoom(2),
   }
+  return Object.hasOwn(actions, key) ? actions[key] : undefined
 }
 
-const isTyping = (target: EventTarget | null): boolean =>
-  target instanceof Element && target.matches('input, textarea, select')
-
 /** Listens for the keys. */
-export const useKeys = (controls: KeyTargets): void => {
-  const latest = useRef(controls)
-  latest.current = controls
+export const useKeys = (targets: KeyTargets): void => {
+  const latest = useRef(targets)
+  latest.current = targets
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
-      const { element, picture, choices, setChoices, toWhole, toggle, zoom } = latest.current
-      if (isTyping(event.target) || event.ctrlKey || event.metaKey || event.altKey) return
-      const next = nextEvent(picture, choices.event, event.key)
-      if (next !== undefined) {
-        event.preventDefault()
-        const atMs = picture.moments[next]?.atMs ?? 0
-        setChoices((before) => {
-          const isInView = atMs >= before.fromMs && atMs <= before.toMs
-          return { ...before, event: next, ...(isInView ? {} : { fromMs: 0, toMs: Infinity }) }
-        })
-        requestAnimationFrame(() =>
-          element.current?.querySelector<HTMLElement>(`[data-event="${next}"]`)?.focus(),
-        )
-        return
-      }
-      const actions: Readonly<Record<string, () => void>> = {
-        Escape: toWhole,
-        m: toggle('messages'),
-        c: toggle('clocks'),
-        '+': () => zoom(0.5),
-        '-': () => zoom(2),
-      }
-      actions[event.key]?.()
+      const isShortcut = event.ctrlKey || event.metaKey || event.altKey
+      const action = isShortcut ? undefined : actionOf(event, latest.current)
+      if (action === undefined) return
+      if (event.key !== 'Escape') event.preventDefault()
+      action()
     }
     addEventListener('keydown', onKey)
     return () => removeEventListener('keydown', onKey)

@@ -1,7 +1,7 @@
-/** The page of one run: the headline, the picture, the sentences that explain it, the verdicts and all events. */
+/** The page of one run: the headline, the picture, the sentences that explain it, its steps, the verdicts and all events. */
 
 import type { ComponentChildren } from 'preact'
-import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { ClosestRun, CopyText } from '../../../commands/play/run-page.ts'
 import type { Picture } from '../../../explain/story/picture/picture.ts'
 import type { Scale } from '../../../explain/story/picture/scale.ts'
@@ -18,13 +18,20 @@ import { EventList } from './event-list.tsx'
 import { useZoomGestures } from './gestures.ts'
 import { useKeys } from './keys.ts'
 import { Selection } from './selection.tsx'
-import { choicesIn, hashOf, wholeRun, zoomed } from './state.ts'
+import { choicesIn, hashOf, wholeRun, zoomed, zoomedAt } from './state.ts'
 import type { Choices } from './state.ts'
 import { KINDS, Verdicts } from './verdicts.tsx'
+import type { Sequence } from '../../../explain/story/sequence/sequence-data.ts'
+import { Viewer } from '../viewer/viewer.tsx'
+import { useWalk } from '../viewer/walk.ts'
+import type { TimeWindow } from './gestures.ts'
 
 /** What the page shows. */
 export interface RunViewProps {
   readonly picture: Picture
+  readonly sequence: Sequence
+  /** For a defect: what its requests show. */
+  readonly cause?: string | undefined
   readonly copies: readonly CopyText[]
   readonly closest?: ClosestRun | undefined
   /** The command that runs it again as advised. */
@@ -43,7 +50,7 @@ export interface RunViewProps {
   readonly hidesAdvice?: boolean
   /** Changes the run as advised. */
   readonly onTryAdvice?: (() => void) | undefined
-  /** Shown between the picture and the verdicts. */
+  /** Shown between the picture and the steps. */
   readonly children?: ComponentChildren
 }
 
@@ -58,7 +65,7 @@ const SIGNS = { warning: '~', unclear: '?', good: '✓' } as const
 const aboutText = ({ plan, setup, about }: Picture): string => {
   const { clients, servers } = setup.nodes
   const count = servers.reduce((sum, { nodes }) => sum + nodes.length, 0)
-  const people = about === 'commit' ? 'coordinator' : 'client'
+  const people = about === 'commit' ? 'coordinator' : setup.lock.peers ? 'node' : 'client'
   const numbered = (many: number, noun: string): string => `${many} ${noun}${many === 1 ? '' : 's'}`
   return [
     setup.lock.name,
@@ -114,6 +121,8 @@ const useWidth = () => {
 
 export const RunView = ({
   picture,
+  sequence,
+  cause,
   copies,
   closest,
   advised,
@@ -128,17 +137,17 @@ export const RunView = ({
 }: RunViewProps) => {
   const { element, width } = useWidth()
   const [choices, setChoices] = useState<Choices>(() =>
-    ownsAddress ? choicesIn(location.hash, picture) : wholeRun(),
+    ownsAddress ? choicesIn(location.hash, picture, sequence) : wholeRun(),
   )
   const kept = useRef<Scale | undefined>(undefined)
   const isWhole = choices.fromMs === 0 && choices.toMs >= picture.endMs
 
   useLayoutEffect(() => {
     if (!ownsAddress) return undefined
-    const follow = (): void => setChoices(choicesIn(location.hash, picture))
+    const follow = (): void => setChoices(choicesIn(location.hash, picture, sequence))
     addEventListener('hashchange', follow)
     return () => removeEventListener('hashchange', follow)
-  }, [ownsAddress, picture])
+  }, [ownsAddress, picture, sequence])
   useEffect(() => {
     if (!ownsAddress) return undefined
     // Browsers are slow to change the address, and refuse to do it for each frame of a zoom.
@@ -149,55 +158,65 @@ export const RunView = ({
     return () => clearTimeout(later)
   }, [choices, ownsAddress, picture])
 
-  const view = { ...choices, toMs: isWhole ? picture.endMs : choices.toMs }
-  const beside = choices.compare && closest !== undefined ? [closest.picture] : []
-  const drawing = drawingOf({ picture, view, width, id: 'run', beside, scale: kept.current })
+  const { fromMs, clocks, compare } = choices
+  const toMs = isWhole ? picture.endMs : choices.toMs
+  const view = useMemo(() => ({ fromMs, toMs, clocks }), [fromMs, toMs, clocks])
+  const beside = compare ? closest?.picture : undefined
+  const scale = kept.current
+  // A step moves only the cursor, so the chart is not drawn again for it.
+  const drawing = useMemo(
+    () => drawingOf({ picture, view, width, id: 'run', beside: beside ? [beside] : [], scale }),
+    [picture, view, width, beside, scale],
+  )
   const { layout } = drawing
 
   const zoom = useCallback(
-    ({ fromMs, toMs }: { readonly fromMs: number; readonly toMs: number }) =>
-      setChoices((before) => zoomed(before, fromMs, toMs, picture.endMs)),
+    (window: TimeWindow) =>
+      setChoices((before) => zoomed(before, window.fromMs, window.toMs, picture.endMs)),
     [picture],
   )
-  const toWhole = (): void => setChoices({ ...wholeRun(), compare: choices.compare })
+  const toWhole = (): void => setChoices({ ...wholeRun(), compare, step: choices.step })
   const toMoment = (atMs: number): void =>
-    setChoices((before) => ({
-      ...zoomed(before, atMs - NEIGHBOURHOOD_MS, atMs + NEIGHBOURHOOD_MS, picture.endMs),
-      messages: true,
-    }))
-  const choose = (event: number): void =>
-    setChoices((before) => {
-      const atMs = picture.moments[event]?.atMs ?? 0
-      const isInView = atMs >= before.fromMs && atMs <= Math.max(before.toMs, view.toMs)
-      const shown = isInView ? before : { ...before, fromMs: 0, toMs: Infinity }
-      return { ...shown, event: before.event === event ? undefined : event }
-    })
-  const toggle = (name: 'messages' | 'clocks' | 'compare') => (): void =>
+    zoom({ fromMs: atMs - NEIGHBOURHOOD_MS, toMs: atMs + NEIGHBOURHOOD_MS })
+  const toggle = (name: 'clocks' | 'compare') => (): void =>
     setChoices((before) => ({ ...before, [name]: !before[name] }))
 
-  const shown = picture.moments.flatMap((moment, index) =>
-    (moment.isKey || index === choices.event) &&
-    moment.atMs >= view.fromMs &&
-    moment.atMs <= view.toMs
-      ? [{ index, moment }]
-      : [],
+  // In the playground, another run may have fewer steps.
+  const step =
+    choices.step !== undefined && choices.step in sequence.steps ? choices.step : sequence.opensAt
+  const chosenMs = sequence.steps[step]?.atMs ?? 0
+  const walk = useWalk(sequence, step, (next) =>
+    setChoices((before) => {
+      const atMs = sequence.steps[next]?.atMs ?? 0
+      const isInView = atMs >= before.fromMs && atMs <= before.toMs
+      return { ...(isInView ? before : zoomedAt(before, atMs, 1, picture.endMs)), step: next }
+    }),
   )
+  const isChosen = (event: number): boolean => sequence.stepOfRow[event] === step
+  const choose = (event: number): void => walk.choose(sequence.stepOfRow[event] ?? step)
+  const chooseAndShow = (event: number): void => {
+    choose(event)
+    document.querySelector('.viewer')?.scrollIntoView({ block: 'nearest' })
+  }
+
+  const keyMoments = useMemo(
+    () => picture.moments.flatMap((moment, index) => (moment.isKey ? [{ index, moment }] : [])),
+    [picture],
+  )
+  const shown = keyMoments.filter(({ moment: { atMs } }) => atMs >= fromMs && atMs <= toMs)
   useZoomGestures(
     element,
     { scale: drawing.scale, left: layout.left, right: layout.right, window: view, zoom },
     picture.endMs,
   )
   useKeys({
-    element,
-    picture,
-    choices,
-    setChoices,
+    walk,
+    keySteps: keyMoments
+      .map(({ index }) => sequence.stepOfRow[index] ?? 0)
+      .toSorted((one, other) => one - other),
     toWhole,
-    toggle,
-    zoom: (factor) => {
-      const more = (view.toMs - view.fromMs) * (factor - 1)
-      zoom({ fromMs: view.fromMs - more / 2, toMs: view.toMs + more / 2 })
-    },
+    toggleClocks: toggle('clocks'),
+    zoom: (factor) => setChoices((before) => zoomedAt(before, chosenMs, factor, picture.endMs)),
   })
 
   const drag = (change: FaultDrag): void => {
@@ -205,17 +224,22 @@ export const RunView = ({
     kept.current = change.isOver ? undefined : (kept.current ?? drawing.scale)
     onDragFault?.(change)
   }
-  const chosenMs = choices.event === undefined ? undefined : picture.moments[choices.event]?.atMs
-  const difference =
-    closest?.firstDifferenceMs === undefined
-      ? []
-      : [{ atMs: closest.firstDifferenceMs, text: 'first difference' }]
-  const marks: readonly Mark[] = [
-    ...(chosenMs === undefined ? [] : [{ atMs: chosenMs }]),
-    ...(choices.compare ? difference : []),
-  ]
+  const differenceMs = compare ? closest?.firstDifferenceMs : undefined
+  const marks: readonly Mark[] =
+    differenceMs === undefined ? [] : [{ atMs: differenceMs, text: 'first difference' }]
+  const chart = useMemo(
+    () => (
+      <Chart drawing={drawing} width={width} marks={marks}>
+        <Selection drawing={drawing} onSelect={zoom} onAdd={onAddFault} />
+        {onDragFault !== undefined && (
+          <FaultHandles drawing={drawing} onDrag={drag} onRemove={onRemoveFault} />
+        )}
+      </Chart>
+    ),
+    [drawing, differenceMs, onAddFault, onDragFault, onRemoveFault],
+  )
   const { tone, text, detail, kind = 'safety', isOfGuarantee = false } = picture.headline
-  const button = (name: 'messages' | 'clocks' | 'compare', label: string) => (
+  const button = (name: 'clocks' | 'compare', label: string) => (
     <button type="button" aria-pressed={choices[name]} onClick={toggle(name)}>
       {label}
     </button>
@@ -230,6 +254,11 @@ export const RunView = ({
             </span>{' '}
             {pageSentence(text)}
           </h1>
+          {cause !== undefined && (
+            <p class="cause">
+              <b>Cause:</b> {clauseOf(cause)}.
+            </p>
+          )}
           {detail !== undefined && <p class="detail">{pageSentence(detail)}</p>}
           {!hidesAdvice && (picture.advice !== undefined || onDragFault !== undefined) && (
             <AdviceLine advice={picture.advice} command={advised} onTry={onTryAdvice} />
@@ -251,25 +280,28 @@ export const RunView = ({
               Whole run
             </button>
           )}
-          {picture.messages.length > 0 && button('messages', 'Messages')}
           {button('clocks', 'Clocks')}
           {closest !== undefined && button('compare', 'Compare')}
           <CopyMenu copies={copies} />
         </nav>
       </header>
       <div class="picture" ref={element}>
-        <Chart drawing={drawing} width={width} marks={marks}>
-          <Selection drawing={drawing} onSelect={zoom} onAdd={onAddFault} />
-          {onDragFault !== undefined && (
-            <FaultHandles drawing={drawing} onDrag={drag} onRemove={onRemoveFault} />
-          )}
-        </Chart>
+        {chart}
+        {chosenMs >= fromMs && chosenMs <= toMs && (
+          <i
+            class="step-cursor"
+            style={{
+              translate: `${drawing.scale.x(chosenMs)}px`,
+              height: `${layout.bottom + 12}px`,
+            }}
+          />
+        )}
         {layout.clientsLeftOut > 0 && <p class="note">and {layout.clientsLeftOut} more clients</p>}
         <Captions
           drawing={drawing}
           width={width}
           shown={shown}
-          chosen={choices.event}
+          isChosen={isChosen}
           onChoose={choose}
           onZoom={toMoment}
         />
@@ -286,16 +318,18 @@ export const RunView = ({
               scale: drawing.scale,
             })}
             width={width}
-            marks={difference}
+            marks={marks}
           />
         </section>
       )}
       {children}
-      <Verdicts picture={picture} onChoose={choose} />
-      <EventList picture={picture} chosen={choices.event} onChoose={choose} />
+      <Viewer sequence={sequence} walk={walk} hasLinks={ownsAddress} />
+      <Verdicts picture={picture} onChoose={chooseAndShow} />
+      <EventList picture={picture} isChosen={isChosen} onChoose={chooseAndShow} />
       <p class="note keys">
-        <kbd>←</kbd> <kbd>→</kbd> next event · <kbd>+</kbd> <kbd>−</kbd> or Ctrl and the wheel: zoom
-        · <kbd>Esc</kbd> whole run
+        <kbd>←</kbd> <kbd>→</kbd> next step, with <kbd>Shift</kbd> next sentence · <kbd>Enter</kbd>{' '}
+        opens repeated steps · <kbd>+</kbd> <kbd>−</kbd> or Ctrl and the wheel: zoom ·{' '}
+        <kbd>Esc</kbd> whole run
       </p>
     </>
   )

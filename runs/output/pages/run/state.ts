@@ -1,27 +1,26 @@
 /** What a reader has chosen on the page of a run, and its form in the address. */
 
 import type { Picture } from '../../../explain/story/picture/picture.ts'
+import type { Sequence } from '../../../explain/story/sequence/sequence-data.ts'
 
 /** The choices of a reader. */
 export interface Choices {
   readonly fromMs: number
   readonly toMs: number
-  readonly messages: boolean
   readonly clocks: boolean
   /** Whether the closest run that did not fail is shown as well. */
   readonly compare: boolean
-  /** The chosen event, by its index in `moments`. */
-  readonly event: number | undefined
+  /** The chosen step of the diagram; undefined for the one at which it opens. */
+  readonly step: number | undefined
 }
 
 /** What is shown at first: the whole run, also if it becomes longer because its plan changes. */
 export const wholeRun = (): Choices => ({
   fromMs: 0,
   toMs: Infinity,
-  messages: false,
   clocks: false,
   compare: false,
-  event: undefined,
+  step: undefined,
 })
 
 /** The shortest window. */
@@ -35,6 +34,20 @@ export const zoomed = (choices: Choices, fromMs: number, toMs: number, endMs: nu
   const min = Math.min(WINDOW_MIN_MS, endMs)
   const from = limited(fromMs, 0, endMs - min)
   return { ...choices, fromMs: from, toMs: limited(toMs, from + min, endMs) }
+}
+
+/** The choices with a window that is so many times as long, around a moment. The moment keeps its place if it is in view. */
+export const zoomedAt = (
+  choices: Choices,
+  atMs: number,
+  factor: number,
+  endMs: number,
+): Choices => {
+  const [fromMs, toMs] = [choices.fromMs, Math.min(choices.toMs, endMs)]
+  const share = atMs >= fromMs && atMs <= toMs ? (atMs - fromMs) / (toMs - fromMs || 1) : 0.5
+  const lengthMs = (toMs - fromMs) * factor
+  const startMs = limited(atMs - share * lengthMs, 0, Math.max(0, endMs - lengthMs))
+  return zoomed(choices, startMs, startMs + lengthMs, endMs)
 }
 
 /** A run with more grants opens at the part that explains it. */
@@ -52,7 +65,7 @@ const firstWindow = ({ grants, moments, endMs }: Picture): Choices => {
   return zoomed(wholeRun(), first - margin, last + margin, endMs)
 }
 
-const FLAGS = ['messages', 'clocks', 'compare'] as const
+const FLAGS = ['clocks', 'compare'] as const
 
 const numberIn = (parameters: URLSearchParams, name: string): number | undefined => {
   const text = parameters.get(name)
@@ -60,28 +73,33 @@ const numberIn = (parameters: URLSearchParams, name: string): number | undefined
   return text === null || text === '' || !Number.isFinite(value) ? undefined : value
 }
 
-/** The choices in an address such as `#event=4&from=10999&to=11005`. Whatever makes no sense for this run is ignored. */
-export const choicesIn = (hash: string, picture: Picture): Choices => {
+/** The choices in an address such as `#step=4&from=10999&to=11005`; `event=4` names a step by its sentence. Whatever makes no sense for this run is ignored. */
+export const choicesIn = (
+  hash: string,
+  picture: Picture,
+  { steps, stepOfRow }: Sequence,
+): Choices => {
   const parameters = new URLSearchParams(hash.replace(/^#/, ''))
   const event = numberIn(parameters, 'event')
   const from = numberIn(parameters, 'from')
   const to = numberIn(parameters, 'to')
-  const index = event === undefined ? -1 : event - 1
-  const opened = event === undefined ? firstWindow(picture) : wholeRun()
+  const named = numberIn(parameters, 'step')
+  const index = named === undefined ? (stepOfRow[(event ?? 0) - 1] ?? -1) : named - 1
+  const opened = (named ?? event) === undefined ? firstWindow(picture) : wholeRun()
   return {
     ...(from === undefined && to === undefined
       ? opened
       : zoomed(wholeRun(), from ?? 0, to ?? picture.endMs, picture.endMs)),
     ...Object.fromEntries(FLAGS.map((name) => [name, parameters.has(name)])),
-    event: Number.isInteger(index) && index in picture.moments ? index : undefined,
+    step: Number.isInteger(index) && index in steps ? index : undefined,
   }
 }
 
 /** The address of these choices. */
 export const hashOf = (choices: Choices, { endMs }: Picture): string => {
-  const { fromMs, toMs, event } = choices
+  const { fromMs, toMs, step } = choices
   const parts = [
-    ...(event === undefined ? [] : [`event=${event + 1}`]),
+    ...(step === undefined ? [] : [`step=${step + 1}`]),
     ...(fromMs > 0 || toMs < endMs ? [`from=${+fromMs.toFixed(3)}`, `to=${+toMs.toFixed(3)}`] : []),
     ...FLAGS.filter((name) => choices[name]),
   ]

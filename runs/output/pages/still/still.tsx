@@ -35,7 +35,7 @@ export const Still = ({
   readonly width: number
 }) => {
   const inner = width - 2 * MARGIN
-  const view = { fromMs: 0, toMs: picture.endMs, messages: false, clocks: false }
+  const view = { fromMs: 0, toMs: picture.endMs, clocks: false }
   const drawing = drawingOf({ picture, view, width: inner, id: 'run' })
   const anchors = captions.map(({ atMs }) => drawing.scale.x(atMs))
   const places = placesOf(anchors, inner)

@@ -1,0 +1,102 @@
+/** The requests of a trace, each with its words and its fate. */
+
+import type { TraceEvent } from '#sim'
+import { receiverOf } from '../../../engine/plan/job-words.ts'
+import { jobRequestsIn } from '../../../engine/requests/job-requests.ts'
+import { isObject, isUpkeep } from '../../../engine/requests/message-rows.ts'
+import { quotedText } from '../../../engine/requests/quoted-text.ts'
+import { replyTo } from '../../../engine/requests/reply-words.ts'
+import { isSqlQuery } from '../../../engine/requests/sql-text.ts'
+import type { RunSetup } from '../../../engine/run/setup.ts'
+import { resultText } from '../jobs/result-text.ts'
+import { PROMPT_MS } from '../sentences.ts'
+
+type Sent = Extract<TraceEvent, { kind: 'request-sent' }>
+
+export interface Exchange {
+  readonly sent: Sent
+  /** Its server; for HTTP, its host. */
+  readonly receiver: string
+  readonly text: string
+  readonly source: string | undefined
+  /** The same for one request to several servers. */
+  readonly volley: string
+  readonly isUpkeep: boolean
+  readonly replyText: (body: unknown) => string
+  /** Whether it arrives soon, and before a fault stops its sender. Otherwise its sending is a step of its own. */
+  isPrompt: boolean
+  /** The time of its first arrival. */
+  arrivesMs?: number
+  /** Set if it is lost as soon as it is sent. */
+  isLostAtOnce?: boolean
+}
+
+/** In place of a reply. The client does not know whether its request was executed. */
+export const RESET = 'connection reset'
+
+const operationOf = (body: unknown): unknown => (isObject(body) ? body['op'] : undefined)
+
+/** By the number of the request. */
+export const exchangesIn = (
+  events: readonly TraceEvent[],
+  { lock, nodes }: RunSetup,
+): ReadonlyMap<number, Exchange> => {
+  const asked = new Map(jobRequestsIn(events).map((one) => [one.sent, one.asked]))
+  const redis = nodes.servers.find(({ service }) => service === 'redis')?.nodes ?? []
+  const exchanges = new Map<number, Exchange>()
+  const stoppedAt = new Map<string, number>()
+  const sentAt = new Map<number, number>()
+  const exchangeOf = (sent: Sent): Exchange => {
+    const { node, to, body, atMs } = sent
+    const job = asked.get(sent)
+    const isHttp = operationOf(body) === 'host'
+    const isOfStore = nodes.stores.includes(to) && !isHttp
+    const { op, value, token, method, host, path } = Object(body) as Record<
+      string,
+      string | undefined
+    >
+    const text =
+      job?.text ??
+      (isObject(body) && body['kind'] === 'session' ? 'connect' : undefined) ??
+      (isOfStore
+        ? [op, value, token === undefined ? undefined : `with token ${token}`]
+            .filter((one) => one !== undefined)
+            .join(' ')
+        : isHttp
+          ? `${method} ${host}${path}`
+          : quotedText(body))
+    const hasValues = job !== undefined || isHttp || isSqlQuery(body) || redis.includes(to)
+    return {
+      sent,
+      receiver: job ? receiverOf(job) : isHttp ? String(host) : to,
+      text,
+      source: job?.source ?? sent.source,
+      volley: `${node} ${Math.floor(atMs / PROMPT_MS)} ${text}`,
+      isUpkeep: lock.kind === 'operation' ? job === undefined || node === 'setup' : isUpkeep(body),
+      replyText(reply) {
+        const isOk = isObject(reply) && reply['ok'] === true
+        if (isObject(reply) && reply['why'] === 'timeout') return RESET
+        if (isOk && isOfStore && op === 'write' && reply['value'] === true) return 'ok'
+        return isOk && hasValues ? resultText(reply, text) : replyTo(reply, body)
+      },
+      isPrompt: false,
+    }
+  }
+  for (const [index, event] of events.entries()) {
+    if (event.kind === 'paused' || event.kind === 'crashed') stoppedAt.set(event.node, index)
+    if (!('message' in event) || event.message === undefined) continue
+    // With this request, the model of ZooKeeper's client notices that its connection breaks. A real client sends none.
+    if (event.kind === 'request-sent' && operationOf(event.body) !== 'line') {
+      exchanges.set(event.message, exchangeOf(event))
+      sentAt.set(event.message, index)
+    }
+    const one = exchanges.get(event.message)
+    if (one === undefined || one.arrivesMs !== undefined) continue
+    if (event.kind === 'message-lost') one.isLostAtOnce ||= event.atMs - one.sent.atMs < PROMPT_MS
+    if (event.kind !== 'request-arrived') continue
+    one.arrivesMs = event.atMs
+    const isStopped = (stoppedAt.get(one.sent.node) ?? -1) > (sentAt.get(event.message) ?? 0)
+    one.isPrompt = !isStopped && event.atMs - one.sent.atMs < PROMPT_MS
+  }
+  return exchanges
+}
