@@ -28,6 +28,21 @@ globalThis.zoomFrames = async (frames) => {
   return (performance.now() - startMs) / frames
 }
 
+/** Walks through the steps, and gives the mean time that script and layout take for one, in ms. */
+globalThis.walkSteps = async (steps) => {
+  let workMs = 0
+  for (let step = 0; step < steps; step++) {
+    await new Promise(requestAnimationFrame)
+    const startMs = performance.now()
+    dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight' }))
+    // Preact renders in a microtask.
+    await Promise.resolve()
+    document.querySelector('.step-row[aria-selected=true]').getBoundingClientRect()
+    workMs += performance.now() - startMs
+  }
+  return workMs / steps
+}
+
 /** Moves the end of a pause by one pixel per frame, and counts the runs that the page shows per second. */
 globalThis.dragFault = async (forMs) => {
   const hashNow = () => document.querySelector('.hash').textContent

@@ -202,6 +202,11 @@ const MEASUREMENTS: Readonly<Record<string, () => Line | undefined | Promise<Lin
       const { frameMs } = await reportTimes(browser)
       return frameMs
     }),
+  step: () =>
+    inBrowser('a step through the diagram', 16, async (browser) => {
+      const { stepMs } = await reportTimes(browser)
+      return stepMs
+    }),
   drag: () =>
     inBrowser('a verdict while a fault is dragged', 50, async (browser) => {
       return 1_000 / (await verdictsPerSecond(browser))

@@ -1,4 +1,4 @@
-/** How fast the pages are in headless Chromium: the first paint, zooming, and the verdicts while a fault is dragged. */
+/** How fast the pages are in headless Chromium: the first paint, zooming, stepping, and the verdicts while a fault is dragged. */
 
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -44,16 +44,20 @@ const longReport = (): string => {
   }
 }
 
-/** The first paint and the mean frame while zooming, in ms, for a run of 10,000 events. */
+/** The first paint, the mean frame while zooming and the mean step, in ms, for a run of 10,000 events. */
 export const reportTimes = async (
   browser: Browser,
-): Promise<{ readonly firstPaintMs: number; readonly frameMs: number }> => {
+): Promise<{
+  readonly firstPaintMs: number
+  readonly frameMs: number
+  readonly stepMs: number
+}> => {
   const folder = mkdtempSync(join(tmpdir(), 'locksim-bench-'))
   try {
     const file = join(folder, 'report.html')
     writeFileSync(file, longReport())
     const paints: number[] = []
-    let frameMs = Infinity
+    let [frameMs, stepMs] = [Infinity, Infinity]
     for (let opening = 0; opening < OPENINGS; opening++) {
       const page = await browser.newPage({ viewport: { width: 1280, height: 800 } })
       await page.addInitScript({ path: IN_PAGE })
@@ -61,9 +65,10 @@ export const reportTimes = async (
       await page.locator('svg.chart').first().waitFor()
       paints.push(await page.evaluate<number>('paintMs()'))
       if (opening === OPENINGS - 1) frameMs = await page.evaluate(`zoomFrames(${FRAMES})`)
+      if (opening === 0) stepMs = await page.evaluate(`walkSteps(${FRAMES})`)
       await page.close()
     }
-    return { firstPaintMs: median(paints), frameMs }
+    return { firstPaintMs: median(paints), frameMs, stepMs }
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }

@@ -26,7 +26,10 @@ class WorldPort implements Port {
   call<Value>(body: unknown, timeoutMs = CALL_TIMEOUT_MS): Effect<Reply<Value>> {
     const effect = new Effect<Reply<Value>>(Op.call, timeoutMs, this, body)
     const line = this.world.config.lineNow?.()
-    if (line !== undefined) this.world.lines.set(effect, line)
+    if (line === undefined) return effect
+    this.world.lines.set(effect, line)
+    const stack = this.world.config.linesNow?.()
+    if (stack !== undefined) (this.world.stacks ??= new WeakMap()).set(effect, stack)
     return effect
   }
 

@@ -43,8 +43,8 @@ export interface Observer {
   prolonged?(server: Server, by: Origin, without: unknown): void
   /** While a full trace is recorded: a server has handled an input, or one of its clocks has changed. */
   handled?(server: Server, input?: Input<unknown, unknown>): void
-  /** While a run is inspected: the handler of a peer uses its state at this line. */
-  readonly handlerRan?: ((line: string) => void) | undefined
+  /** While a run is inspected: a further line that belongs to the next event, such as a caller of the one that sends a request. */
+  readonly ranAt?: ((line: string) => void) | undefined
   /** The code of the lock has looked for SIGTERM, or handles it. */
   stopNoticed?(): void
   /** A process for which nobody waits has returned. Only called while traffic is recorded. */
@@ -75,6 +75,8 @@ export interface WorldConfig {
   readonly namesLines?: boolean
   /** The line of a model's code that is running, e.g. `my-lock.ts:12`. Called for each request. */
   readonly lineNow?: (() => string | undefined) | undefined
+  /** While a run is inspected: that line and those of its callers. */
+  readonly linesNow?: (() => readonly string[]) | undefined
   readonly serverLog?: ServerLog | undefined
   readonly extraRequest?: ExtraRequest | undefined
   /** Messages that a link loses stay lost, and messages can overtake each other: there are no TCP connections. */

@@ -16,6 +16,8 @@ export interface Host {
   readonly shownPath: (absolute: string) => string
   /** The line of this module that is running, e.g. `my-lock.ts:12`, or that of a built-in lock; undefined if it is not known. */
   readonly lineIn: (module: string | undefined) => string | undefined
+  /** The same with the lines of its callers, innermost first. */
+  readonly linesIn: (module: string | undefined) => readonly string[]
   /** The innermost line in a stack that belongs to this module or to a file beside it, e.g. `my-lock.ts:12`. */
   readonly lineInStack: (module: string, stack: string) => string | undefined
   /** The path, as a user writes it, and the lines of a file that is named relative to a module, or of a built-in lock. */
@@ -48,6 +50,7 @@ let host: Host = {
   absolutePath: (reference) => reference,
   shownPath: (absolute) => absolute,
   lineIn: () => undefined,
+  linesIn: () => [],
   lineInStack: () => undefined,
   readSource: () => undefined,
   isWindows: hostGlobals.navigator?.platform?.startsWith('Win') === true,

@@ -68,7 +68,9 @@ export interface RunOptions<Guarantee extends string = GuaranteeName> {
   readonly inspect?: {
     /** Called at the start, after each input of the server, and when its clock has changed. */
     readonly server: (server: Server, cause: string, atMs: number) => void
-    readonly handlerRan: (line: string) => void
+    /** These two come right before their event. */
+    readonly ranAt: (line: string) => void
+    readonly sends: (connection: Connection) => void
   }
   /** Called when the lock's code looks for SIGTERM, or handles it. */
   readonly stopNoticed?: () => void
@@ -149,6 +151,7 @@ export const simulate = (plan: Plan, lock: AnyAlgorithm, options: RunOptions): R
     namesLines,
     serverLog: options.log,
     lineNow: namesLines ? lineFinder(algorithm, options.lines === true) : undefined,
+    linesNow: options.inspect && (() => currentHost().linesIn(moduleOf(algorithm))),
     clockOf: (node) => plan.clocks[node] ?? EXACT,
     observer: {
       fact: masking(mask, (event: FactEvent) => {
@@ -166,12 +169,13 @@ export const simulate = (plan: Plan, lock: AnyAlgorithm, options: RunOptions): R
         workload.requested?.(by, connection, caller)
         options.requested?.(by)
         options.log?.sends(connection, caller)
+        options.inspect?.sends(connection)
       },
       handling: (server, by) => workload.handling?.(server, by),
       prolonged: (server, by, without) => workload.prolonged?.(server, by, without),
       stepped: (server, input) => workload.stepped?.(server, input),
       answered: replies?.see,
-      handlerRan: options.inspect?.handlerRan,
+      ranAt: options.inspect?.ranAt,
       handled(server, input) {
         options.inspect?.server(server, input?.kind ?? 'clock', world.kernel.nowMs)
         workload.handled?.(server)

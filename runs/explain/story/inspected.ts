@@ -17,24 +17,32 @@ const placesIn = (event: TraceEvent): readonly (string | undefined)[] => [
 export const runInspected = (algorithm: AnyAlgorithm, plan: Plan) => {
   const events: TraceEvent[] = []
   const servers = serverChangeRecorder(() => events.length, algorithm.realCode?.hooks.mask)
-  // The event of a handler follows it.
-  const handlerLines = new Map<number, Set<string>>()
-  const handlerRan = (line: string): void =>
-    void handlerLines.set(
+  // These are reported right before their event.
+  const connections = new Map<number, number>()
+  const furtherLines = new Map<number, Set<string>>()
+  const ranAt = (line: string): void =>
+    void furtherLines.set(
       events.length,
-      (handlerLines.get(events.length) ?? new Set<string>()).add(line),
+      (furtherLines.get(events.length) ?? new Set<string>()).add(line),
     )
   const result = new Runner(algorithm).run(plan, 'result', {
     lines: true,
     record: (event) => events.push(event),
-    inspect: { server: servers.inspect, handlerRan },
+    inspect: {
+      server: servers.inspect,
+      ranAt,
+      sends: ({ number }) => connections.set(events.length, number),
+    },
   })
   const places = [
     ...events.flatMap(placesIn),
-    ...[...handlerLines.values()].flatMap((lines) => [...lines]),
+    ...[...furtherLines.values()].flatMap((lines) => [...lines]),
   ]
   const excerpts = readExcerpts(algorithm, places)
-  return { result, shown: { events, serverChanges: servers.changes(), handlerLines, excerpts } }
+  return {
+    result,
+    shown: { events, serverChanges: servers.changes(), furtherLines, connections, excerpts },
+  }
 }
 
 /** Runs with more events than this are not repeated. */

@@ -71,7 +71,10 @@ export const sequenceText = (
   const room = roomBehind(timeColumns + 2 + lanes.length * pitch, style)
 
   const cellsOf = (step: number): string[] =>
-    (marks[step] ?? []).flatMap((mark) => [laneSign(mark, style), ...' '.repeat(pitch - 1)])
+    (marks[step] ?? []).flatMap((mark) => [
+      laneSign(mark, style),
+      ...Array.from({ length: pitch - 1 }, () => ' '),
+    ])
   const withArrow = (
     step: number,
     { kind, from, to }: Pick<SequenceStep, 'kind' | 'from' | 'to'>,

@@ -8,7 +8,7 @@ import { redisSlot, sqlSlot } from '#sim'
 import { absoluteReference, relativeReference } from '../../files/module-path.ts'
 import { currentHost, useHost } from '../../engine/plan/host.ts'
 import { withoutTraps, withTraps } from '../traps/traps.ts'
-import { builtInSource, lineIn, lineInStack } from '../modules/lock-lines.ts'
+import { builtInSource, lineIn, lineInStack, linesIn } from '../modules/lock-lines.ts'
 
 useHost({
   guarded: withTraps,
@@ -16,6 +16,7 @@ useHost({
   // Also called between the runs of a campaign, while the current folder is trapped.
   shownPath: (absolute) => withoutTraps(() => relativeReference(absolute)),
   lineIn,
+  linesIn,
   lineInStack,
   readSource: (module, file) =>
     withoutTraps(() => {

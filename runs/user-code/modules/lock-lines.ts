@@ -65,13 +65,11 @@ export const builtInSource = (file: string): string | undefined => {
   return path && join(folder, path)
 }
 
-const builtInLine = (frames: Frames): string | undefined => {
-  for (const frame of frames) {
-    const file = fileOf(frame)
-    const line = file && lockLineOf(file, frame.getLineNumber() ?? 0, frame.getColumnNumber() ?? 0)
-    if (line !== undefined) return line
-  }
-  return undefined
+/** The line of a frame, if it is in this module, or else in a built-in lock. */
+const lineOfFrame = (frame: NodeJS.CallSite, module: string | undefined): string | undefined => {
+  const [file, line] = [fileOf(frame), frame.getLineNumber() ?? 0]
+  if (module !== undefined) return file === module ? `${basename(module)}:${line}` : undefined
+  return file && lockLineOf(file, line, frame.getColumnNumber() ?? 0)
 }
 
 /** Between the line that sends a request and the innermost frame there are only a few functions of the client library. */
@@ -79,10 +77,16 @@ const FRAMES_MAX = 20
 
 /** The innermost line of this module on the current stack, or of a built-in lock. */
 export const lineIn = (module: string | undefined): string | undefined => {
-  if (module === undefined) return builtInLine(framesNow(FRAMES_MAX))
-  const frame = framesNow(FRAMES_MAX).find((one) => fileOf(one) === module)
-  return frame && `${basename(module)}:${frame.getLineNumber()}`
+  for (const frame of framesNow(FRAMES_MAX)) {
+    const line = lineOfFrame(frame, module)
+    if (line !== undefined) return line
+  }
+  return undefined
 }
+
+/** All such lines, innermost first. */
+export const linesIn = (module: string | undefined): readonly string[] =>
+  framesNow(FRAMES_MAX).flatMap((frame) => lineOfFrame(frame, module) ?? [])
 
 /** `at f (file:///home/me/my-lock.ts:12:5)`, with or without the function and the scheme. */
 const FRAME = /^ *at (?:.*\()?((?:file:\/\/|\/|[A-Za-z]:[\\/]).*?)(?:\?[^:]*)?:(\d+):\d+\)?$/gm

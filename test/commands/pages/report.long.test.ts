@@ -4,7 +4,6 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Page } from 'playwright-core'
 import { beforeAll, expect, it } from 'vitest'
 import { htmlReport } from '../../../runs/api/html-report.ts'
 import { planScenario, scenarioNamed } from '../../../runs/plans/scenarios/index.ts'
@@ -22,31 +21,11 @@ const resultOf = (lock: string, scenario: string) => {
   return run(plan)
 }
 
-/** The sentence that is chosen, with its time. */
-const chosen = (page: Page): Promise<string> =>
-  page.locator('.captions button[aria-pressed=true]').innerText()
-
 describePages('a report', (pages) => {
   let redlock = ''
 
   beforeAll(() => {
     redlock = htmlReport(resultOf('redlock', 'gc-pause'), { compare: true })
-  })
-
-  it('is walked through with the keyboard, from the first to the last event', async () => {
-    const page = await pages.open(redlock)
-    const sentences = await page.locator('.captions button').allInnerTexts()
-    expect(sentences.length).toBeGreaterThan(5)
-    const seen: string[] = []
-    for (const _sentence of sentences) {
-      await page.keyboard.press('ArrowRight')
-      seen.push(await chosen(page))
-    }
-    expect(seen).toEqual(sentences)
-    await page.keyboard.press('Home')
-    expect(await chosen(page)).toBe(sentences[0])
-    await page.keyboard.press('End')
-    expect(await chosen(page)).toBe(sentences.at(-1))
   })
 
   it('reacts to keys as soon as it is shown', async () => {
@@ -55,34 +34,42 @@ describePages('a report', (pages) => {
         dispatchEvent(new KeyboardEvent('keydown', { key: 'End' })),
       )`)
     await pages.show(page, redlock)
-    const last = page.locator('.captions button').last()
-    expect(await last.getAttribute('aria-pressed')).toBe('true')
+    expect(await page.locator('.step-row').last().getAttribute('aria-selected')).toBe('true')
   })
 
-  it('opens at the event that a link names', async () => {
+  it('visits each sentence with Shift and the arrow keys', async () => {
     const page = await pages.open(redlock)
-    await page.keyboard.press('End')
-    const sentence = await chosen(page)
-    await page.waitForURL(({ hash: now }) => now !== '')
-    const { hash } = new URL(page.url())
-    expect(hash).toMatch(/^#event=\d+$/)
-    const other = await pages.open(redlock, hash)
-    expect(await chosen(other)).toBe(sentence)
+    const sentences = await page.locator('.captions button').allInnerTexts()
+    expect(sentences.length).toBeGreaterThan(5)
+    const seen = new Set<string>()
+    await page.keyboard.press('Home')
+    for (const _sentence of sentences) {
+      await page.keyboard.press('Shift+ArrowRight')
+      seen.add(await page.locator('.captions button[aria-pressed=true]').innerText())
+    }
+    expect([...seen]).toEqual(sentences)
   })
 
-  it('zooms from the whole run to single messages and back', async () => {
+  it('zooms from the whole run to a few ms and back', async () => {
     const page = await pages.open(redlock)
     await page.locator('.captions button', { hasText: 'gets the lock too' }).dblclick()
-    await page.locator('.message').first().waitFor()
+    await page.getByRole('button', { name: 'Whole run' }).waitFor()
     expect(await page.locator('.captions').innerText()).toContain('11,002.3')
     await page.keyboard.press('Escape')
-    await page.locator('.message').first().waitFor({ state: 'detached' })
+    await page.getByRole('button', { name: 'Whole run' }).waitFor({ state: 'detached' })
+  })
+
+  it('zooms at the chosen step', async () => {
+    const page = await pages.open(redlock, '#step=2')
+    for (let count = 0; count < 5; count++) await page.keyboard.press('+')
+    expect(await page.locator('.about').innerText()).toMatch(/2\.1\sms to 486\.7\sms of/)
+    expect(await page.locator('.captions').innerText()).toContain('gets the lock')
   })
 
   it('shows the closest run that did not fail on the same scale, and where it begins to differ', async () => {
     const page = await pages.open(redlock)
     await page.getByRole('button', { name: 'Compare' }).click()
-    expect(await page.locator('h2').innerText()).toContain('Closest run that did not fail')
+    expect(await page.locator('.beside h2').innerText()).toContain('Closest run that did not fail')
     expect(await page.getByText('first difference').count()).toBe(2)
     expect(await page.locator('svg.chart').nth(0).locator('.burst').count()).toBe(1)
     expect(await page.locator('svg.chart').nth(1).locator('.burst').count()).toBe(0)

@@ -159,10 +159,10 @@ export class PeerHosts {
   /** For the source pane: the lines that use a field of the state show which way a handler has taken. */
   private watched(state: object): object {
     const { lineNow, observer } = this.context.world.config
-    if (observer.handlerRan === undefined || this.steps > WATCHED_STEPS_MAX) return state
+    if (observer.ranAt === undefined || this.steps > WATCHED_STEPS_MAX) return state
     const use = (): void => {
       const line = lineNow?.()
-      if (line !== undefined) observer.handlerRan?.(line)
+      if (line !== undefined) observer.ranAt?.(line)
     }
     // Not a proxy, which `structuredClone` would refuse.
     for (const [field, first] of Object.entries(state)) {

@@ -16,11 +16,10 @@ import type { ServerChange } from './server-changes.ts'
 import { waitsIn } from './waits.ts'
 import { nodesText } from '../../../engine/requests/nodes-text.ts'
 import { withoutOwnEnds } from '../../../engine/plan/job-words.ts'
+import type { ExchangeInput } from './exchanges.ts'
 
-export interface DraftInput extends StoryInput {
+export interface DraftInput extends ExchangeInput, StoryInput {
   readonly serverChanges?: readonly ServerChange[] | undefined
-  /** The lines at which the handlers of peers have used their state, by the index of their event. */
-  readonly handlerLines?: ReadonlyMap<number, ReadonlySet<string>> | undefined
 }
 
 /** The arrows and the steps of peers say what these rows say. */
@@ -62,7 +61,7 @@ export const draftSteps = (
   const { events, setup, serverChanges, verdicts } = input
   const drafts = new Drafts(lanesOf(story, events))
   const isCutOff = verdicts.some(({ verdict }) => verdict === 'inconclusive')
-  const ofRequest = requestSteps(drafts, exchangesIn(events, setup))
+  const ofRequest = requestSteps(drafts, exchangesIn(input))
   const ofPeer = peerSteps(drafts, events, isCutOff)
   const follow = knownState(input, drafts, serverChanges !== undefined)
   const notes = notesIn(story)
@@ -169,7 +168,7 @@ export const draftSteps = (
       sayWhoWaits()
       isStuckPast = true
     }
-    const drawn = ofRequest(event) ?? ofPeer(event, [...(input.handlerLines?.get(index) ?? [])])
+    const drawn = ofRequest(event) ?? ofPeer(event, [...(input.furtherLines?.get(index) ?? [])])
     if (drawn !== undefined && drawn.isUpkeep !== true && drawn.sources.length > 0) {
       const isOfSender = event.kind === 'request-sent' || event.kind === 'request-arrived'
       if (isOfSender) lastSources.set(drawn.from[0] ?? -1, drawn.sources)

@@ -13,12 +13,24 @@ import { PROMPT_MS } from '../sentences.ts'
 
 type Sent = Extract<TraceEvent, { kind: 'request-sent' }>
 
+export interface ExchangeInput {
+  readonly events: readonly TraceEvent[]
+  readonly setup: RunSetup
+  /** By the index of an event: the callers of the line that sends a request, or the lines at which a peer uses its state. */
+  readonly furtherLines?: ReadonlyMap<number, ReadonlySet<string>> | undefined
+  /** By the index of a request: the number of its connection. */
+  readonly connections?: ReadonlyMap<number, number> | undefined
+}
+
 export interface Exchange {
   readonly sent: Sent
   /** Its server; for HTTP, its host. */
   readonly receiver: string
   readonly text: string
-  readonly source: string | undefined
+  /** The line that sends it, and its callers. */
+  readonly sources: readonly (string | undefined)[]
+  /** For SQL, if its client has several connections: which one, from 1. */
+  readonly connection: number | undefined
   /** The same for one request to several servers. */
   readonly volley: string
   readonly isUpkeep: boolean
@@ -36,17 +48,36 @@ export const RESET = 'connection reset'
 
 const operationOf = (body: unknown): unknown => (isObject(body) ? body['op'] : undefined)
 
+/** A transaction and its locks belong to one connection, so a statement on another one is a common mistake. */
+const sqlConnectionsIn = (events: readonly TraceEvent[], numbers: ExchangeInput['connections']) => {
+  const used = new Map<string, Set<number | undefined>>()
+  for (const [index, event] of events.entries())
+    if (event.kind === 'request-sent' && isSqlQuery(event.body))
+      used.set(
+        event.node,
+        (used.get(event.node) ?? new Set<number | undefined>()).add(numbers?.get(index)),
+      )
+  return ({ node, body }: Sent, index: number): number | undefined => {
+    const own = [...(used.get(node) ?? [])]
+    return isSqlQuery(body) && own.length > 1 ? own.indexOf(numbers?.get(index)) + 1 : undefined
+  }
+}
+
 /** By the number of the request. */
-export const exchangesIn = (
-  events: readonly TraceEvent[],
-  { lock, nodes }: RunSetup,
-): ReadonlyMap<number, Exchange> => {
+export const exchangesIn = ({
+  events,
+  setup,
+  furtherLines,
+  connections,
+}: ExchangeInput): ReadonlyMap<number, Exchange> => {
+  const { lock, nodes } = setup
+  const connectionOf = sqlConnectionsIn(events, connections)
   const asked = new Map(jobRequestsIn(events).map((one) => [one.sent, one.asked]))
   const redis = nodes.servers.find(({ service }) => service === 'redis')?.nodes ?? []
   const exchanges = new Map<number, Exchange>()
   const stoppedAt = new Map<string, number>()
   const sentAt = new Map<number, number>()
-  const exchangeOf = (sent: Sent): Exchange => {
+  const exchangeOf = (sent: Sent, index: number): Exchange => {
     const { node, to, body, atMs } = sent
     const job = asked.get(sent)
     const isHttp = operationOf(body) === 'host'
@@ -70,7 +101,8 @@ export const exchangesIn = (
       sent,
       receiver: job ? receiverOf(job) : isHttp ? String(host) : to,
       text,
-      source: job?.source ?? sent.source,
+      sources: [job?.source ?? sent.source, ...(furtherLines?.get(index) ?? [])],
+      connection: connectionOf(sent, index),
       volley: `${node} ${Math.floor(atMs / PROMPT_MS)} ${text}`,
       isUpkeep: lock.kind === 'operation' ? job === undefined || node === 'setup' : isUpkeep(body),
       replyText(reply) {
@@ -87,7 +119,7 @@ export const exchangesIn = (
     if (!('message' in event) || event.message === undefined) continue
     // With this request, the model of ZooKeeper's client notices that its connection breaks. A real client sends none.
     if (event.kind === 'request-sent' && operationOf(event.body) !== 'line') {
-      exchanges.set(event.message, exchangeOf(event))
+      exchanges.set(event.message, exchangeOf(event, index))
       sentAt.set(event.message, index)
     }
     const one = exchanges.get(event.message)

@@ -110,7 +110,7 @@ export const firstClocks = ({ plan, setup }: StoryInput, drafts: Drafts): readon
 }
 
 /** Returns a function that takes each event after its step has been added. */
-export const knownState = ({ plan }: StoryInput, drafts: Drafts, hasServerData: boolean) => {
+export const knownState = ({ plan, setup }: StoryInput, drafts: Drafts, hasServerData: boolean) => {
   const board = startBoard(plan)
   const waiting = new Set<string>()
   const marks = new Map<number, string>()
@@ -132,6 +132,8 @@ export const knownState = ({ plan }: StoryInput, drafts: Drafts, hasServerData: 
 
   return (event: TraceEvent): void => {
     const { kind, node, atMs } = event
+    // A server has no belief or lease that a crash could end.
+    const isSilent = kind === 'crashed' && !setup.nodes.clients.includes(node)
     const waited = waiting.size
     const begins = kind === 'acquiring' && !waiting.has(node)
     const belief = begins ? `waits for the lock since ${shortTime(atMs)}` : beliefAfter(event)
@@ -142,7 +144,7 @@ export const knownState = ({ plan }: StoryInput, drafts: Drafts, hasServerData: 
       ...entriesOf(event),
       ...(hasServerData ? [] : serverEntriesOf(event)),
     ]
-    if (entries.length > 0) {
+    if (entries.length > 0 && !isSilent) {
       const lane = drafts.laneOf(node)
       drafts.effectsOn(lane, atMs).changes.push(...entries.map((one) => ({ lane, ...one })))
     }

@@ -85,8 +85,8 @@ export const peerSteps = (drafts: Drafts, events: readonly TraceEvent[], isCutOf
     return step
   }
 
-  return (event: TraceEvent, handlerLines: readonly string[]): Draft | undefined => {
-    if (event.kind === 'peer-stepped') return ofHandler(event, handlerLines)
+  return (event: TraceEvent, furtherLines: readonly string[]): Draft | undefined => {
+    if (event.kind === 'peer-stepped') return ofHandler(event, furtherLines)
     // The messages of built-in services would bury everything else. The state shows their effects.
     if (event.kind !== 'peer-arrived' || event.sentMs === undefined) return undefined
     const { atMs, node, from, body, sentMs } = event

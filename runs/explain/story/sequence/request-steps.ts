@@ -22,10 +22,10 @@ export const requestSteps = (drafts: Drafts, exchanges: ReadonlyMap<number, Exch
 
   const stepOf = (event: OfMessage, exchange: Exchange): Draft | undefined => {
     const { atMs, message } = event
-    const { sent, text, source, volley, isUpkeep } = exchange
+    const { sent, text, sources, volley, isUpkeep, connection } = exchange
     const client = drafts.laneOf(sent.node)
     const server = drafts.laneOf(exchange.receiver, 'store')
-    const common = { atMs, sources: [source], isUpkeep, mayRepeat: true }
+    const common = { atMs, sources, isUpkeep, mayRepeat: true }
     const outward = { ...common, text, from: [client], to: [server], group: volley }
     const reply = replies.get(message)
     const homeward = (words: string) => ({
@@ -50,6 +50,7 @@ export const requestSteps = (drafts: Drafts, exchanges: ReadonlyMap<number, Exch
         const step = drafts.addOrJoin({ ...outward, kind: 'message' }, 'to', server)
         if (arrival !== undefined) remark(step, 'it arrives a second time')
         else if (!exchange.isPrompt) remark(step, `sent ${shortTime(atMs - sent.atMs)} earlier`)
+        if (connection !== undefined) remark(step, `on connection ${connection}`)
         arrivals.set(message, step)
         return step
       }

@@ -53,7 +53,7 @@ export interface SequenceStep {
   readonly replies?: readonly StepReply[]
   /** What it caused, and what was unusual about it. */
   readonly remarks?: readonly string[]
-  /** The lines of code that belong to it, such as `my-lock.ts:12`; first the one that sent the message. */
+  /** The lines of code that belong to it, such as `my-lock.ts:12`; first the one that sent the message, then its callers or the handler of its receiver. */
   readonly sources?: readonly string[]
   /** Set if it is one of the events that violate the guarantee. */
   readonly isHarm?: true
@@ -85,6 +85,8 @@ export interface Sequence {
   readonly violatedAt?: number
   /** For a liveness failure: who waits for what at that step. */
   readonly waits: readonly string[]
+  /** Set if the last line of a step is where its handler ends. Otherwise the further lines are callers. */
+  readonly isOfPeers?: true
   /** The step of each row of the story. */
   readonly stepOfRow: readonly number[]
   /** Whether the state has the data of the servers, which a trace does not. */

@@ -35,7 +35,8 @@ const decidingSteps = (
 ) =>
   evidence.flatMap(({ atMs, text, request }) => {
     if (request === undefined) return []
-    const [client] = /\bclient-\d+/.exec(text) ?? []
+    // Its words begin with the client or the job that sends it.
+    const [client] = /^[\w-]+/.exec(text) ?? []
     const verb = request.command.split(' ', 1).join()
     const own = new Set(
       events.flatMap((one) =>
@@ -97,9 +98,17 @@ export const sequenceOf = (input: SequenceInput, story: Story, finding?: Explana
     isStuck || secondHolder === undefined ? undefined : nearest(secondHolder.events[0] ?? 0)
   harms.add(overlapAt)
 
-  const deciding = decidingSteps(evidence, events, stepOfEvent)
-  for (const { step, request } of deciding)
-    if (request.effect && step.remarks.length === 0) remark(step, request.effect)
+  const deciding = decidingSteps(evidence, events, stepOfEvent).filter(
+    ({ step }) => step.index <= (violatedAt ?? Infinity),
+  )
+  for (const {
+    step,
+    request: { effect },
+  } of deciding) {
+    // With consensus, a request takes effect at a later step.
+    const isShown = step.changes.length > 0 || effect?.includes(' still ') === true
+    if (effect !== undefined && isShown && step.remarks.length === 0) remark(step, effect)
+  }
   const blamed = (repair?.frames ?? []).flatMap(({ firstLine, lines }) =>
     lines.map((_line, at) => `:${firstLine + at}`),
   )
@@ -162,6 +171,7 @@ export const sequenceOf = (input: SequenceInput, story: Story, finding?: Explana
     start: entries(start),
     opensAt,
     ...(violatedAt !== undefined && { violatedAt }),
+    ...(setup.lock.peers && { isOfPeers: true }),
     waits: waitSteps.map(({ text }) => named(text)),
     stepOfRow: story.rows.map(({ events: [first = 0] }) => nearest(first)),
     hasServerData: serverChanges !== undefined,

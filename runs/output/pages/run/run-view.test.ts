@@ -2,19 +2,19 @@
 
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { pictured } from '../../../../test/support/helpers/pictures.ts'
+import { playRun } from '../../../commands/play/play-run.ts'
 import { algorithmNamed } from '../../../engine/plan/resolve.ts'
 import { planScenario, scenarioNamed } from '../../../plans/scenarios/index.ts'
 import { foldedScale } from '../../../explain/story/picture/scale.ts'
 import { eventsFound } from './event-list.tsx'
 import { moved, zoomedAround } from './gestures.ts'
-import { nextEvent } from './keys.ts'
-import { choicesIn, hashOf, wholeRun, zoomed } from './state.ts'
+import { nextKeyStep } from './keys.ts'
+import { choicesIn, hashOf, wholeRun, zoomed, zoomedAt } from './state.ts'
 
 const redlock = algorithmNamed('redlock')
 const plan = planScenario(scenarioNamed('gc-pause'), redlock, 42)
 if ('skip' in plan) throw new Error(plan.skip)
-const { picture } = pictured(redlock, plan)
+const { picture, sequence } = playRun({ plan })
 const { endMs } = picture
 
 const time = fc.double({ min: 0, max: endMs, noNaN: true })
@@ -22,65 +22,53 @@ const time = fc.double({ min: 0, max: endMs, noNaN: true })
 describe('the address of a page', () => {
   it('gives the same choices back', () => {
     const flag = fc.boolean()
-    const event = fc.option(fc.nat(picture.moments.length - 1), { nil: undefined })
+    const step = fc.option(fc.nat(sequence.steps.length - 1), { nil: undefined })
     fc.assert(
-      fc.property(
-        time,
-        time,
-        flag,
-        flag,
-        flag,
-        event,
-        (one, other, messages, clocks, compare, index) => {
-          const choices = zoomed(
-            { ...wholeRun(), messages, clocks, compare, event: index },
-            Math.min(one, other),
-            Math.max(one, other),
-            endMs,
-          )
-          const again = choicesIn(hashOf(choices, picture), picture)
-          expect(again).toEqual({
-            ...choices,
-            fromMs: expect.closeTo(choices.fromMs, 2),
-            toMs: expect.closeTo(choices.toMs, 2),
-          })
-        },
-      ),
+      fc.property(time, time, flag, flag, step, (one, other, clocks, compare, index) => {
+        const choices = zoomed(
+          { ...wholeRun(), clocks, compare, step: index },
+          Math.min(one, other),
+          Math.max(one, other),
+          endMs,
+        )
+        const again = choicesIn(hashOf(choices, picture), picture, sequence)
+        expect(again).toEqual({
+          ...choices,
+          fromMs: expect.closeTo(choices.fromMs, 2),
+          toMs: expect.closeTo(choices.toMs, 2),
+        })
+      }),
     )
   })
 
-  it.each(['messages', 'clocks', 'compare'] as const)('may say no more than #%s', (name) => {
-    const choices = choicesIn(`#${name}`, picture)
+  it.each(['clocks', 'compare'] as const)('may say no more than #%s', (name) => {
+    const choices = choicesIn(`#${name}`, picture, sequence)
     expect(choices).toEqual({ ...wholeRun(), [name]: true })
     expect(hashOf(choices, picture)).toBe(`#${name}`)
+  })
+
+  it('still opens at the sentence that a link of an earlier release names', () => {
+    const event = picture.moments.findIndex(({ text }) => text.includes('gets the lock too'))
+    const { step = -1 } = choicesIn(`#event=${event + 1}&messages`, picture, sequence)
+    expect(sequence.steps[step]?.text).toBe(picture.moments[event]?.text)
   })
 
   it('is never an error, whatever it says', () => {
     fc.assert(
       fc.property(fc.string(), fc.string(), fc.string(), (event, from, to) => {
-        const hash = `#${new URLSearchParams({ event, from, to }).toString()}`
-        const choices = choicesIn(hash, picture)
+        const hash = `#${new URLSearchParams({ event, step: to, from, to }).toString()}`
+        const choices = choicesIn(hash, picture, sequence)
         expect(choices.fromMs).toBeLessThan(choices.toMs)
-        expect(choices.event === undefined || choices.event in picture.moments).toBe(true)
+        expect(choices.step === undefined || choices.step in sequence.steps).toBe(true)
       }),
     )
   })
 })
 
-describe('the arrow keys', () => {
-  it('visit every sentence once in each direction', () => {
-    const main = picture.moments.flatMap(({ isKey }, index) => (isKey ? [index] : []))
-    const walk = (key: string, start: number | undefined): readonly number[] => {
-      const seen: number[] = []
-      let current = start
-      for (const _step of main) {
-        current = nextEvent(picture, current, key)
-        seen.push(current ?? -1)
-      }
-      return seen
-    }
-    expect(walk('ArrowRight', undefined)).toEqual(main)
-    expect(walk('ArrowLeft', undefined)).toEqual(main.toReversed())
+describe('the arrow keys with Shift', () => {
+  it('go to the nearest sentence in their direction, and stay at the last one', () => {
+    expect([0, 2, 3, 9].map((step) => nextKeyStep([2, 5], step, 1))).toEqual([2, 5, 5, 5])
+    expect([0, 2, 3, 9].map((step) => nextKeyStep([2, 5], step, -1))).toEqual([2, 2, 2, 5])
   })
 })
 
@@ -101,6 +89,19 @@ describe('zooming', () => {
         expect(closer.toMs - closer.fromMs).toBeLessThan(endMs)
         expect(closer.fromMs).toBeLessThanOrEqual(pointed + 1e-6)
         expect(closer.toMs).toBeGreaterThanOrEqual(pointed - 1e-6)
+      }),
+    )
+  })
+
+  it('with the keys keeps the chosen step in view', () => {
+    fc.assert(
+      fc.property(time, fc.array(fc.constantFrom(0.5, 2)), (atMs, factors) => {
+        const { fromMs, toMs } = factors.reduce(
+          (now, factor) => zoomedAt(now, atMs, factor, endMs),
+          wholeRun(),
+        )
+        expect(fromMs).toBeLessThanOrEqual(atMs + 1e-6)
+        expect(toMs).toBeGreaterThanOrEqual(atMs - 1e-6)
       }),
     )
   })

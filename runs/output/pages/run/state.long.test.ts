@@ -1,30 +1,30 @@
 /** What the page of a run shows at first. */
 
 import { describe, expect, it } from 'vitest'
-import { pictureOf } from '../../../api/core.ts'
-import type { Picture } from '../../../api/core.ts'
+import { runPageOf } from '../../../api/core.ts'
+import type { RunPage } from '../../../api/core.ts'
 import { planFor } from '../../../plans/random/request.ts'
 import { algorithmNamed } from '../../../engine/plan/resolve.ts'
 import { Runner } from '../../../engine/runner/runner.ts'
 import { choicesIn, hashOf } from './state.ts'
 
-const pictureWith = (clients: number, rounds: number): Picture => {
+const pageWith = (clients: number, rounds: number): RunPage => {
   const algorithm = algorithmNamed('redlock')
   const plan = planFor(algorithm, { scenario: 'gc-pause', clients, rounds })
   if ('skip' in plan) throw new Error(plan.skip)
   const { result, events } = new Runner(algorithm).run(plan, 'trace')
-  return pictureOf({ ...result, events })
+  return runPageOf({ ...result, events })
 }
 
 describe('a page without a window in its address', () => {
   it('shows the whole of a short run', () => {
-    const picture = pictureWith(2, 1)
-    expect(hashOf(choicesIn('', picture), picture)).toBe('')
+    const { picture, sequence } = pageWith(2, 1)
+    expect(hashOf(choicesIn('', picture, sequence), picture)).toBe('')
   })
 
   it('shows the part of a long run in which the violation happens', () => {
-    const picture = pictureWith(12, 5)
-    const { fromMs, toMs } = choicesIn('', picture)
+    const { picture, sequence } = pageWith(12, 5)
+    const { fromMs, toMs } = choicesIn('', picture, sequence)
     expect(toMs - fromMs).toBeLessThan(picture.endMs / 3)
     const clash = picture.moments.filter(({ isClash }) => isClash)
     expect(clash.length).toBeGreaterThan(0)

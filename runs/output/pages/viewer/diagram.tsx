@@ -10,7 +10,7 @@ import { laneColour, middleOf, StepRow } from './step-row.tsx'
 import type { Walk } from './walk.ts'
 
 /** A long run is drawn in parts: that of the chosen row, and one on each side. */
-const PART_ROWS = 40
+const PART_ROWS = 20
 
 const LEGEND: readonly (readonly [word: string, text: string])[] = [
   ['holds', 'holds the lock'],

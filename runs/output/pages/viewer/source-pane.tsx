@@ -57,7 +57,9 @@ export const SourcePane = ({
   const title = titleOf(places)
   useLayoutEffect(() => {
     const { current } = pane
-    const line = current?.querySelector(`[data-place="${CSS.escape(places.at(-1) ?? '')}"]`)
+    const line = current?.querySelector(
+      `[data-place="${CSS.escape(places.at(sequence.isOfPeers ? -1 : 0) ?? '')}"]`,
+    )
     if (!current || !line) return
     const { top, height } = current.getBoundingClientRect()
     current.scrollTop += line.getBoundingClientRect().top - top - height / 4

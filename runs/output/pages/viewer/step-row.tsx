@@ -130,11 +130,11 @@ export const StepRow = ({
       id={`step-${row.step + 1}`}
       data-step={row.step}
       aria-selected={isChosen}
-      aria-label={`${time}: ${rowSentence(sequence, row)}`}
       class={step.isHarm && !isFolded ? 'step-row is-harm' : 'step-row'}
     >
       <time>{time}</time>
-      <div class="lanes">
+      <span class="spoken">{rowSentence(sequence, row)}</span>
+      <div class="lanes" aria-hidden="true">
         {marks.map(({ status, health }, lane) =>
           status === 'idle' && health === 'up' ? null : (
             <i
