@@ -47,7 +47,7 @@ export type { Anchor, Scale } from '../explain/story/picture/scale.ts'
 export type {
   LaneMark,
   LaneStatus,
-  Sequence,
+  SequenceDiagram,
   SequenceFold,
   SequenceLane,
   SequenceStep,

@@ -10,7 +10,7 @@ import { decides } from '../../engine/run/outcome.ts'
 import { withPeerNames } from '../../engine/plan/peer-names.ts'
 import { failureIn } from '../../explain/story/failure.ts'
 import { mermaidText } from '../../explain/story/mermaid.ts'
-import type { Sequence } from '../../explain/story/sequence/sequence-data.ts'
+import type { SequenceDiagram } from '../../explain/story/sequence/sequence-data.ts'
 import { sequenceOf } from '../../explain/story/sequence/sequence.ts'
 import { printable, printableJson } from '../../engine/plan/printable.ts'
 import { drawPicture } from '../../explain/story/picture/picture.ts'
@@ -40,7 +40,7 @@ export interface ClosestRun {
 export interface RunPage {
   readonly picture: Picture
   /** The steps of the run, with state and source. The data of the servers and the source come from `htmlReport` and `playRun`. */
-  readonly sequence: Sequence
+  readonly sequence: SequenceDiagram
   /** For a defect: what its requests show. */
   readonly cause?: string
   readonly copies: readonly CopyText[]

@@ -2,14 +2,14 @@
 
 import { countOf, numeral } from '#checkers'
 import { highlightSteps } from './sequence/highlight-steps.ts'
-import type { Sequence, SequenceStep } from './sequence/sequence-data.ts'
+import type { SequenceDiagram, SequenceStep } from './sequence/sequence-data.ts'
 import { sequenceOf } from './sequence/sequence.ts'
 import type { SequenceInput } from './sequence/sequence.ts'
 import { marksOf } from './sequence/state-at.ts'
 import { lanesText, repliesText, rowsOfSequence } from './sequence/step-words.ts'
 import type { Story } from './story.ts'
 
-type Diagram = Pick<Sequence, 'lanes' | 'steps' | 'folds' | 'opensAt'>
+type Diagram = Pick<SequenceDiagram, 'lanes' | 'steps' | 'folds' | 'opensAt'>
 
 /** Mermaid refuses a text of more than 50,000 characters, and GitHub a comment of more than 65,536. */
 const CHARACTERS_MAX = 40_000

@@ -4,7 +4,7 @@ import { shortTime, withShortTimes } from '../../engine/plan/time-words.ts'
 import { wrap } from '../../engine/plan/wrap.ts'
 import type {
   LaneMark,
-  Sequence,
+  SequenceDiagram,
   SequenceStep,
 } from '../../explain/story/sequence/sequence-data.ts'
 import { marksOf } from '../../explain/story/sequence/state-at.ts'
@@ -27,7 +27,7 @@ const laneSign = ({ status, health }: LaneMark, style: Style): string => {
 }
 
 /** Only the signs that the diagram has. */
-const legendOf = ({ steps }: Sequence, marks: readonly LaneMark[], style: Style): string => {
+const legendOf = ({ steps }: SequenceDiagram, marks: readonly LaneMark[], style: Style): string => {
   const { glyphs } = style
   const has = (word: string): boolean =>
     marks.some(({ status, health }) => status === word || health === word)
@@ -50,7 +50,7 @@ const legendOf = ({ steps }: Sequence, marks: readonly LaneMark[], style: Style)
 
 /** `isFull`: with the retries and heartbeats that are otherwise folded. */
 export const sequenceText = (
-  sequence: Sequence,
+  sequence: SequenceDiagram,
   headline: string,
   isFull: boolean,
   style: Style,

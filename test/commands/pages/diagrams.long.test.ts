@@ -16,7 +16,8 @@ import { locksim, widest } from '../../support/helpers/on-a-page.ts'
 import { describePages } from '../../support/helpers/pages.ts'
 import type { AnyAlgorithm } from '#algorithms'
 
-const MERMAID = createRequire(import.meta.url).resolve('mermaid/dist/mermaid.min.js')
+const require = createRequire(import.meta.url)
+const MERMAID = require.resolve('mermaid/dist/mermaid.min.js')
 
 const drawn = (lock: AnyAlgorithm) =>
   Object.values(readRecord(recordPath(lock.name)).counterexamples).map(

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { expect } from 'vitest'
 import { executableIn } from '../../support/helpers/command-in.ts'
 
-export const PLAN = { format: 'locksim-plan/1', seed: 0 }
+const PLAN = { format: 'locksim-plan/1', seed: 0 }
 
 export interface ViewerCase {
   readonly plan: { readonly algorithm: string } & Readonly<Record<string, unknown>>

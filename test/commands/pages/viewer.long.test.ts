@@ -77,6 +77,7 @@ const OPENINGS: Readonly<Record<keyof typeof CASES, Partial<Record<Part, RegExp>
   },
   commit: {
     waits: /participant-1 has voted yes, and waits for the decision of client-1, which has crashed/,
+    marked: /prepare/,
     state: /participant-1…3 .*row account locked by client-1#1/,
   },
   balance: {
@@ -107,7 +108,6 @@ describePages('the trace viewer', (pages) => {
     const page = await pages.open(text)
     await page.keyboard.press('ArrowLeft')
     await page.keyboard.press('ArrowLeft')
-    await page.keyboard.press('ArrowLeft')
     const expiry = await partsOf(page)
     expect(expiry).toMatchObject({
       step: expect.stringContaining('key lock expires'),
@@ -116,7 +116,9 @@ describePages('the trace viewer', (pages) => {
     })
     await page.waitForURL(({ hash }) => /^#step=\d+$/.test(hash))
     expect(await partsOf(await pages.open(text, new URL(page.url()).hash))).toEqual(expiry)
-    expect(await page.locator('.viewer [role=status]').textContent()).toBe('key lock expires')
+    expect(await page.locator('.viewer [role=status]').textContent()).toBe(
+      'key lock expires; the lease of client-1 expires',
+    )
   })
 
   it('folds retries, and opens them with Enter or a link', async () => {
@@ -154,9 +156,9 @@ describePages('the trace viewer', (pages) => {
     expect(text).not.toContain('votes >= 2')
     expect(await partsOf(await pages.open(text))).toMatchObject({
       state: expect.stringMatching(
-        /A trace does not have the keys and rows.*redis-2, redis-3 grant to client-2/,
+        /The keys and rows of the servers are missing.*redis-2, redis-3 grant to client-2/,
       ),
-      source: expect.stringContaining('A trace does not have the source'),
+      source: expect.stringContaining('The source is missing'),
     })
     expect(pageOf('replay trace.jsonl --trust')).toContain('votes >= 2')
     writeFileSync(join(folder, 'trace.jsonl'), trace.replaceAll('"my-lock.ts:', '"private.ts:'))

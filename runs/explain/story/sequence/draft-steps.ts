@@ -6,7 +6,7 @@ import type { Evidence } from '../../../engine/requests/evidence.ts'
 import type { Row } from '../rows.ts'
 import type { Story, StoryInput } from '../story.ts'
 import { Drafts } from './drafts.ts'
-import type { Draft } from './drafts.ts'
+import type { StepDraft } from './drafts.ts'
 import { exchangesIn } from './exchanges.ts'
 import { firstClocks, knownState } from './known-state.ts'
 import { peerSteps } from './peer-steps.ts'
@@ -70,12 +70,12 @@ export const draftSteps = (
   /** For each lane, the lines of its last request, after which its code decides. */
   const lastSources = new Map<number, readonly string[]>()
   const expiries = new Map<string, number | undefined>()
-  const waitSteps: Draft[] = []
+  const waitSteps: StepDraft[] = []
 
   /** What several servers do for one request is said once. */
   const actors = new Map<string, { readonly at: number; readonly nodes: string[] }>()
   const hasQuorum = setup.nodes.servers.some(({ nodes }) => nodes.length > 1)
-  const remarkOnServer = (step: Draft, { kind, actor, client, text, sentence }: Row): void => {
+  const remarkOnServer = (step: StepDraft, { kind, actor, client, text, sentence }: Row): void => {
     // The server that completes a majority is not the only one that grants the lock.
     if (kind === 'service-granted' && hasQuorum && text.startsWith('grants'))
       return remark(step, `the servers now grant the lock to ${client}`)
@@ -89,11 +89,15 @@ export const draftSteps = (
     step.remarks[same.at] = `each of ${nodesText(same.nodes.toSorted())} ${text}`
   }
 
-  const noteOf = (row: Row, { node, atMs }: TraceEvent): Draft => {
+  const noteOf = (row: Row, { node, atMs }: TraceEvent): StepDraft => {
     const lane = drafts.laneOf(node)
     const active = drafts.activeOn(lane, atMs)
     const isPassive = ['server', 'store'].includes(drafts.lanes[lane]?.role ?? '')
-    if (row.tone !== 'fault' && isPassive && active?.kind === 'message') {
+    if (
+      row.tone !== 'fault' &&
+      isPassive &&
+      (active?.kind === 'message' || (active?.kind === 'note' && active.group))
+    ) {
       remarkOnServer(active, row)
       return active
     }
@@ -111,7 +115,7 @@ export const draftSteps = (
     })
   }
 
-  const refusalOf = ({ node, atMs }: TraceEvent): Draft => {
+  const refusalOf = ({ node, atMs }: TraceEvent): StepDraft => {
     const lane = drafts.laneOf(node)
     const [text, sources] = [`${node} does not get the lock`, lastSources.get(lane) ?? []]
     return drafts.add({ kind: 'note', atMs, from: [lane], text, sources, mayRepeat: true })
@@ -138,18 +142,14 @@ export const draftSteps = (
   }
 
   const sayWhoWaits = (): void => {
-    if (stuck === undefined || waitSteps.length > 0) return
+    if (stuck === undefined) return
     const atMs = Math.max(stuck.atMs, drafts.steps.at(-1)?.atMs ?? 0)
-    for (const { lane, text } of waitsIn(drafts, start, stuck.evidence))
-      waitSteps.push(
-        drafts.add({
-          kind: 'note',
-          atMs,
-          from: [lane],
-          text,
-          sources: lastSources.get(lane) ?? [],
-        }),
-      )
+    for (const { lane, text } of waitsIn(drafts, start, stuck.evidence)) {
+      // A participant sends no request, and waits because of the last one that it has got.
+      const sources =
+        lastSources.get(lane) ?? drafts.steps.findLast(({ to }) => to.includes(lane))?.sources ?? []
+      waitSteps.push(drafts.add({ kind: 'note', atMs, from: [lane], text, sources }))
+    }
   }
 
   let changed = 0
@@ -162,7 +162,7 @@ export const draftSteps = (
       change(next)
   }
   let isStuckPast = false
-  const stepOfEvent = events.map((event, index): Draft | undefined => {
+  const stepOfEvent = events.map((event, index): StepDraft | undefined => {
     changeUpTo(index)
     if (!isStuckPast && event.atMs > (stuck?.atMs ?? Infinity)) {
       sayWhoWaits()

@@ -1,12 +1,9 @@
-/**
- * Collects the steps of a diagram. A message joins an earlier step of its request only if nothing has happened on its lane since. So steps
- * swap only events that do not affect each other, and the state after each step is one that the run could have had.
- */
+/** Collects the steps of a diagram. */
 
 import type { LaneMark, SequenceLane, SequenceStep, StateEntry } from './sequence-data.ts'
 import { PROMPT_MS } from '../sentences.ts'
 
-export interface Draft extends Pick<SequenceStep, 'kind' | 'atMs' | 'text'> {
+export interface StepDraft extends Pick<SequenceStep, 'kind' | 'atMs' | 'text'> {
   readonly index: number
   readonly from: number[]
   readonly to: number[]
@@ -24,17 +21,21 @@ export interface Draft extends Pick<SequenceStep, 'kind' | 'atMs' | 'text'> {
   readonly mayRepeat?: boolean
 }
 
-type NewStep = Pick<Draft, 'kind' | 'atMs' | 'text' | 'group' | 'isUpkeep' | 'mayRepeat'> & {
+type NewStep = Pick<StepDraft, 'kind' | 'atMs' | 'text' | 'group' | 'isUpkeep' | 'mayRepeat'> & {
   readonly from: readonly number[]
   readonly to?: readonly number[]
   readonly sources?: readonly (string | undefined)[]
 }
 
-type Effects = Pick<Draft, 'changes' | 'marks'>
+type Effects = Pick<StepDraft, 'changes' | 'marks'>
 
+/**
+ * A message joins an earlier step of its request only if nothing has happened on its lane since. So steps swap only events that do not affect
+ * each other, and the state after each step is one that the run could have had.
+ */
 export class Drafts {
   readonly lanes: SequenceLane[]
-  readonly steps: Draft[] = []
+  readonly steps: StepDraft[] = []
   /** For each lane, the last step on it, and when that has last affected it. */
   private readonly last = new Map<number, { readonly index: number; readonly atMs: number }>()
   /** What has happened since the last step. The next one shows it. */
@@ -51,21 +52,21 @@ export class Drafts {
   }
 
   /** The last step on a lane; undefined if there is none, or if a change has happened after it. */
-  lastOn(lane: number): Draft | undefined {
+  lastOn(lane: number): StepDraft | undefined {
     return this.steps[this.last.get(lane)?.index ?? -1]
   }
 
   /** The step that affects a lane at this very instant. */
-  activeOn(lane: number, atMs: number): Draft | undefined {
+  activeOn(lane: number, atMs: number): StepDraft | undefined {
     return this.last.get(lane)?.atMs === atMs ? this.lastOn(lane) : undefined
   }
 
-  touch(lane: number, { index }: Pick<Draft, 'index'>, atMs: number): void {
+  touch(lane: number, { index }: Pick<StepDraft, 'index'>, atMs: number): void {
     if (index >= (this.last.get(lane)?.index ?? 0)) this.last.set(lane, { index, atMs })
   }
 
-  add({ from, to = [], sources = [], ...step }: NewStep): Draft {
-    const draft: Draft = {
+  add({ from, to = [], sources = [], ...step }: NewStep): StepDraft {
+    const draft: StepDraft = {
       ...step,
       ...this.pending,
       index: this.steps.length,
@@ -82,12 +83,12 @@ export class Drafts {
   }
 
   /** Adds a step, or adds its lane on this side to an earlier step of its group. `affected` is the lane on which it happens. */
-  addOrJoin(step: NewStep, side: 'from' | 'to', affected: number): Draft {
+  addOrJoin(step: NewStep, side: 'from' | 'to', affected: number): StepDraft {
     const [lane = -1] = step[side] ?? []
     const after = this.last.get(affected)?.index ?? 0
-    let found: Draft | undefined
+    let found: StepDraft | undefined
     for (let index = this.steps.length - 1; index >= after; index--) {
-      const one = this.steps[index] as Draft
+      const one = this.steps[index] as StepDraft
       if (step.atMs - one.atMs >= PROMPT_MS) break
       if (one.group === step.group && one.kind === step.kind && !one[side].includes(lane))
         found = one

@@ -3,7 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { currentHost } from '../../../engine/plan/host.ts'
 import { moduleOf } from '../../../engine/plan/loaded.ts'
-import type { Sequence } from './sequence-data.ts'
+import type { SequenceDiagram } from './sequence-data.ts'
 import { linesAround, placeOf } from './source-place.ts'
 
 /** A longer line is minified. */
@@ -17,7 +17,7 @@ const SECRET_LITERAL =
 export const readExcerpts = (
   lock: AnyAlgorithm,
   places: readonly (string | undefined)[],
-): Sequence['sources'] => {
+): SequenceDiagram['sources'] => {
   const mask = lock.realCode?.hooks.mask ?? ((text: string) => text)
   const files = new Map<string, readonly string[]>()
   const linesOf = (file: string): readonly string[] => {
@@ -45,9 +45,9 @@ export const readExcerpts = (
 
 /** Only the lines that the page shows for one of these places. */
 export const excerptsFor = (
-  all: Sequence['sources'],
+  all: SequenceDiagram['sources'],
   places: readonly string[],
-): Sequence['sources'] => {
+): SequenceDiagram['sources'] => {
   const shown = new Map<string, Record<number, string>>()
   for (const { file, line } of [...new Set(places)].flatMap((text) => placeOf(text) ?? [])) {
     if (!Object.hasOwn(all, file)) continue

@@ -2,14 +2,14 @@
 
 import { countOf, numeral } from '#checkers'
 import { shortTime } from '../../../engine/plan/time-words.ts'
-import type { Draft } from './drafts.ts'
+import type { StepDraft } from './drafts.ts'
 import type { SequenceFold, SequenceLane } from './sequence-data.ts'
 
 const STEPS_MIN = 3
 const KINDS_MAX = 3
 
 /** The same for two attempts. Their requests differ in numbers and random values, and their replies in long numbers, such as a TTL. */
-const shapeOf = ({ kind, from, to, text, replies }: Draft): string =>
+const shapeOf = ({ kind, from, to, text, replies }: StepDraft): string =>
   [
     kind,
     kind === 'reply' || text.includes('times out') ? to : from,
@@ -20,7 +20,7 @@ const shapeOf = ({ kind, from, to, text, replies }: Draft): string =>
       .replaceAll(/[\w.]*\d{3}[\w.]*/g, '?'),
   ].join()
 
-const foldText = (steps: readonly Draft[], lanes: readonly SequenceLane[]): string => {
+const foldText = (steps: readonly StepDraft[], lanes: readonly SequenceLane[]): string => {
   const counts = new Map<string, number>()
   for (const { kind, from, text, isUpkeep } of steps) {
     if (kind === 'reply' || kind === 'note' || text.includes('times out')) continue
@@ -42,7 +42,7 @@ const foldText = (steps: readonly Draft[], lanes: readonly SequenceLane[]): stri
 
 /** A step is folded if it is upkeep, or if its sender has done the same since it last got or lost the lock. `kept` steps never are. */
 export const foldsOf = (
-  steps: readonly Draft[],
+  steps: readonly StepDraft[],
   lanes: readonly SequenceLane[],
   kept: ReadonlySet<number>,
 ): readonly SequenceFold[] => {

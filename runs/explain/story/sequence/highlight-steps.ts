@@ -5,7 +5,7 @@ import { highlightsOf } from '../highlights.ts'
 import type { Row } from '../rows.ts'
 import { storyStyleOf } from '../story-styles.ts'
 import type { Story } from '../story.ts'
-import type { Sequence, SequenceStep } from './sequence-data.ts'
+import type { SequenceDiagram, SequenceStep } from './sequence-data.ts'
 
 /** The receiver of the message that a row is about, if it is one: a request of a job, an operation on the store, or a grant. */
 const receiverOf = (
@@ -25,7 +25,7 @@ const nodesOf = ({ actor, affected = [] }: Row, names: readonly string[]): reado
 export const highlightSteps = (
   story: Story,
   guarantee: string | undefined,
-): Pick<Sequence, 'lanes' | 'steps' | 'folds' | 'opensAt'> => {
+): Pick<SequenceDiagram, 'lanes' | 'steps' | 'folds' | 'opensAt'> => {
   const { nodes, rows, clashes, setup } = highlightsOf(story, guarantee)
   const names = storyStyleOf(setup).participantsOf?.(rows) ?? nodes.map(({ name }) => name)
   const store = nodes.find(({ role }) => role === 'store')?.name

@@ -18,7 +18,7 @@ type Entry = Omit<StateEntry, 'lane'>
 const beliefAfter = (event: TraceEvent): string | undefined => {
   switch (event.kind) {
     case 'granted':
-      return `holds the lock${event.shared === true ? ' as a reader' : ''}${event.token === undefined ? '' : `, token ${event.token}`}`
+      return `believes that it holds the lock${event.shared === true ? ' as a reader' : ''}${event.token === undefined ? '' : `, token ${event.token}`}`
     case 'lost':
       return 'knows that the lock may be lost'
     case 'releasing':

@@ -6,7 +6,7 @@ import { shortTime } from '../../../engine/plan/time-words.ts'
 import { causeOfStep, effectsOfStep } from '../../../engine/requests/peer-words.ts'
 import type { PeerStep } from '../../../engine/requests/peer-words.ts'
 import { PROMPT_MS } from '../sentences.ts'
-import type { Draft, Drafts } from './drafts.ts'
+import type { StepDraft, Drafts } from './drafts.ts'
 
 type Message = PeerStep['sent'][number]
 
@@ -21,13 +21,13 @@ export const peerSteps = (drafts: Drafts, events: readonly TraceEvent[], isCutOf
   /** The end of a run may come before a message that is on its way. */
   const lastMs = (events.at(-1)?.atMs ?? 0) - PROMPT_MS
 
-  const setUnderWay = (step: Draft, lane: number, messages: readonly Message[]): void => {
+  const setUnderWay = (step: StepDraft, lane: number, messages: readonly Message[]): void => {
     underWay.set(lane, messages)
     const value = messages.map(({ body, to }) => `${messageText(body)} to ${to}`).join(', ')
     step.changes.push({ lane, name: 'messages on their way', ...(value !== '' && { value }) })
   }
 
-  const ofHandler = (event: PeerStep, lines: readonly string[]): Draft | undefined => {
+  const ofHandler = (event: PeerStep, lines: readonly string[]): StepDraft | undefined => {
     const { atMs, node, handler, message, from = node, body, changes } = event
     const [lane, sender] = [drafts.laneOf(node), drafts.laneOf(from)]
     const entries = changes.map(({ field, value }) => ({
@@ -85,7 +85,7 @@ export const peerSteps = (drafts: Drafts, events: readonly TraceEvent[], isCutOf
     return step
   }
 
-  return (event: TraceEvent, furtherLines: readonly string[]): Draft | undefined => {
+  return (event: TraceEvent, furtherLines: readonly string[]): StepDraft | undefined => {
     if (event.kind === 'peer-stepped') return ofHandler(event, furtherLines)
     // The messages of built-in services would bury everything else. The state shows their effects.
     if (event.kind !== 'peer-arrived' || event.sentMs === undefined) return undefined

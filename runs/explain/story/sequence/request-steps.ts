@@ -5,22 +5,22 @@ import { shortTime } from '../../../engine/plan/time-words.ts'
 import { requestText } from '../../../engine/requests/message-rows.ts'
 import { pushText } from '../../../engine/requests/reply-words.ts'
 import { PROMPT_MS } from '../sentences.ts'
-import type { Draft, Drafts } from './drafts.ts'
+import type { StepDraft, Drafts } from './drafts.ts'
 import type { Exchange } from './exchanges.ts'
 import { RESET } from './exchanges.ts'
 
 type OfMessage = Extract<TraceEvent, { readonly message: number }>
 
-export const remark = (step: Draft, text: string): void => {
+export const remark = (step: StepDraft, text: string): void => {
   if (!step.remarks.includes(text)) step.remarks.push(text)
 }
 
 /** Returns a function that takes each event, and gives its step if it is about a request. */
 export const requestSteps = (drafts: Drafts, exchanges: ReadonlyMap<number, Exchange>) => {
-  const arrivals = new Map<number, Draft>()
+  const arrivals = new Map<number, StepDraft>()
   const replies = new Map<number, { readonly text: string; readonly atMs: number }>()
 
-  const stepOf = (event: OfMessage, exchange: Exchange): Draft | undefined => {
+  const stepOf = (event: OfMessage, exchange: Exchange): StepDraft | undefined => {
     const { atMs, message } = event
     const { sent, text, sources, volley, isUpkeep, connection } = exchange
     const client = drafts.laneOf(sent.node)
@@ -94,7 +94,7 @@ export const requestSteps = (drafts: Drafts, exchanges: ReadonlyMap<number, Exch
     }
   }
 
-  return (event: TraceEvent): Draft | undefined => {
+  return (event: TraceEvent): StepDraft | undefined => {
     if (event.kind === 'push-arrived') {
       const { atMs, node, from, body } = event
       const text = pushText(body) ?? requestText(body)

@@ -73,7 +73,7 @@ export interface SequenceFold {
 export type SourceLines = Readonly<Record<number, string>>
 
 /** The diagram of a run. It does not change by `JSON.parse(JSON.stringify(sequence))`. */
-export interface Sequence {
+export interface SequenceDiagram {
   readonly lanes: readonly SequenceLane[]
   readonly steps: readonly SequenceStep[]
   readonly folds: readonly SequenceFold[]

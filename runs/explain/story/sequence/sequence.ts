@@ -9,11 +9,11 @@ import type { Explanation } from '../../answer/answer.ts'
 import type { Story } from '../story.ts'
 import { draftSteps } from './draft-steps.ts'
 import type { DraftInput } from './draft-steps.ts'
-import type { Draft } from './drafts.ts'
+import type { StepDraft } from './drafts.ts'
 import { excerptsFor } from './excerpts.ts'
 import { foldsOf } from './folds.ts'
 import { remark } from './request-steps.ts'
-import type { Sequence, SequenceStep, StateEntry } from './sequence-data.ts'
+import type { SequenceDiagram, SequenceStep, StateEntry } from './sequence-data.ts'
 import { stuckAtMs } from './waits.ts'
 import { highlightsOf } from '../highlights.ts'
 
@@ -21,7 +21,7 @@ import { highlightsOf } from '../highlights.ts'
 export interface SequenceInput extends DraftInput {
   readonly endedAtMs?: number
   /** The source around the lines that its events name. */
-  readonly excerpts?: Sequence['sources'] | undefined
+  readonly excerpts?: SequenceDiagram['sources'] | undefined
 }
 
 const ascending = (lanes: readonly number[]): readonly number[] =>
@@ -31,7 +31,7 @@ const ascending = (lanes: readonly number[]): readonly number[] =>
 const decidingSteps = (
   evidence: Evidence,
   events: readonly TraceEvent[],
-  stepOfEvent: readonly (Draft | undefined)[],
+  stepOfEvent: readonly (StepDraft | undefined)[],
 ) =>
   evidence.flatMap(({ atMs, text, request }) => {
     if (request === undefined) return []
@@ -66,7 +66,11 @@ const lastWriteIn = (story: Story, guarantee: string | undefined): number | unde
     : undefined
 
 /** The diagram of a run. `finding` is the violation that it explains, by default the first one. */
-export const sequenceOf = (input: SequenceInput, story: Story, finding?: Explanation): Sequence => {
+export const sequenceOf = (
+  input: SequenceInput,
+  story: Story,
+  finding?: Explanation,
+): SequenceDiagram => {
   const { events, setup, serverChanges, excerpts = {} } = input
   const { guarantee = story.clashes[0]?.guarantee, evidence = [], repair } = finding ?? {}
   const clash = story.clashes.find((one) => one.guarantee === guarantee)
@@ -142,7 +146,7 @@ export const sequenceOf = (input: SequenceInput, story: Story, finding?: Explana
             ...(waiters && { waiters: waiters.map(nameOf) }),
           },
     )
-  const stepOf = (draft: Draft): SequenceStep => {
+  const stepOf = (draft: StepDraft): SequenceStep => {
     const { atMs, kind, replies, remarks, sources, changes, marks } = draft
     return {
       atMs,

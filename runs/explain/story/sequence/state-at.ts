@@ -1,17 +1,17 @@
 /** The state after a step, and the words for it. The page computes it for each step that a reader selects. */
 
 import { shortTime } from '../../../engine/plan/time-words.ts'
-import type { LaneMark, Sequence, StateEntry } from './sequence-data.ts'
+import type { LaneMark, SequenceDiagram, StateEntry } from './sequence-data.ts'
 
 /** The lane of what all servers say together. */
 export const ALL_SERVERS = -1
 /** The name of the entry for what a client believes or does. No field of a peer has it. */
 export const BELIEF = ''
 
-export const IDLE: LaneMark = { status: 'idle', health: 'up' }
+const IDLE: LaneMark = { status: 'idle', health: 'up' }
 
-type Changes = Pick<Sequence, 'start'> & {
-  readonly steps: readonly Pick<Sequence['steps'][number], 'changes' | 'marks'>[]
+type Changes = Pick<SequenceDiagram, 'start'> & {
+  readonly steps: readonly Pick<SequenceDiagram['steps'][number], 'changes' | 'marks'>[]
 }
 
 /** The entries of each lane by their names, after this step; -1 is the start. */

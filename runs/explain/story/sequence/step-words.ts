@@ -1,9 +1,9 @@
 /** The words for a step that all three drawings share, and the rows that they draw. */
 
 import { nodesText } from '../../../engine/requests/nodes-text.ts'
-import type { Sequence, SequenceFold, SequenceStep } from './sequence-data.ts'
+import type { SequenceDiagram, SequenceFold, SequenceStep } from './sequence-data.ts'
 
-type Lanes = Pick<Sequence, 'lanes'>
+type Lanes = Pick<SequenceDiagram, 'lanes'>
 
 export const lanesText = ({ lanes }: Lanes, some: readonly number[]): string =>
   nodesText(some.map((lane) => lanes[lane]?.name ?? ''))
@@ -33,7 +33,7 @@ export interface SequenceRow {
 }
 
 export const rowsOfSequence = (
-  { steps, folds }: Pick<Sequence, 'steps' | 'folds'>,
+  { steps, folds }: Pick<SequenceDiagram, 'steps' | 'folds'>,
   isOpen: (fold: SequenceFold) => boolean,
 ): readonly SequenceRow[] => {
   const byFirst = new Map(folds.map((fold) => [fold.first, fold]))

@@ -3,7 +3,7 @@
 import { listOf } from '#sim'
 import type { TraceEvent } from '#sim'
 import type { Evidence } from '../../../engine/requests/evidence.ts'
-import type { Draft, Drafts } from './drafts.ts'
+import type { StepDraft, Drafts } from './drafts.ts'
 import type { StateEntry } from './sequence-data.ts'
 import { ALL_SERVERS, BELIEF, entriesAfter, marksOf } from './state-at.ts'
 
@@ -21,7 +21,7 @@ export const stuckAtMs = (events: readonly TraceEvent[], fromMs: number, endMs: 
 
 const NAMES_MAX = 2
 
-const lastTryText = (step: Draft | undefined): string => {
+const lastTryText = (step: StepDraft | undefined): string => {
   if (step === undefined) return ''
   const replies = [...step.replies.keys()].join(', ')
   return `; its last request was ${step.text}${replies && ` → ${replies}`}`

@@ -21,7 +21,7 @@ import { Selection } from './selection.tsx'
 import { choicesIn, hashOf, wholeRun, zoomed, zoomedAt } from './state.ts'
 import type { Choices } from './state.ts'
 import { KINDS, Verdicts } from './verdicts.tsx'
-import type { Sequence } from '../../../explain/story/sequence/sequence-data.ts'
+import type { SequenceDiagram } from '../../../explain/story/sequence/sequence-data.ts'
 import { Viewer } from '../viewer/viewer.tsx'
 import { useWalk } from '../viewer/walk.ts'
 import type { TimeWindow } from './gestures.ts'
@@ -29,7 +29,7 @@ import type { TimeWindow } from './gestures.ts'
 /** What the page shows. */
 export interface RunViewProps {
   readonly picture: Picture
-  readonly sequence: Sequence
+  readonly sequence: SequenceDiagram
   /** For a defect: what its requests show. */
   readonly cause?: string | undefined
   readonly copies: readonly CopyText[]
@@ -94,7 +94,10 @@ const PRINTED_WIDTH = 960
 /** The width of an element, also after the window has changed, and for printing. */
 const useWidth = () => {
   const element = useRef<HTMLDivElement>(null)
-  const [width, setWidth] = useState(1_000)
+  // With the right width from the start, the chart is drawn only once.
+  const [width, setWidth] = useState(() =>
+    Math.max(280, document.querySelector('main')?.clientWidth ?? 1_000),
+  )
   useLayoutEffect(() => {
     const { current } = element
     if (current === null) return undefined

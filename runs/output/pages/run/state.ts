@@ -1,7 +1,7 @@
 /** What a reader has chosen on the page of a run, and its form in the address. */
 
 import type { Picture } from '../../../explain/story/picture/picture.ts'
-import type { Sequence } from '../../../explain/story/sequence/sequence-data.ts'
+import type { SequenceDiagram } from '../../../explain/story/sequence/sequence-data.ts'
 
 /** The choices of a reader. */
 export interface Choices {
@@ -77,7 +77,7 @@ const numberIn = (parameters: URLSearchParams, name: string): number | undefined
 export const choicesIn = (
   hash: string,
   picture: Picture,
-  { steps, stepOfRow }: Sequence,
+  { steps, stepOfRow }: SequenceDiagram,
 ): Choices => {
   const parameters = new URLSearchParams(hash.replace(/^#/, ''))
   const event = numberIn(parameters, 'event')

@@ -2,7 +2,7 @@
 
 import type { VNode } from 'preact'
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks'
-import type { LaneMark, Sequence } from '../../../explain/story/sequence/sequence-data.ts'
+import type { LaneMark, SequenceDiagram } from '../../../explain/story/sequence/sequence-data.ts'
 import type { SequenceRow } from '../../../explain/story/sequence/step-words.ts'
 import { shortNamesOf } from '../../../explain/story/short-names.ts'
 import { numeral } from '../words.ts'
@@ -22,7 +22,7 @@ const LEGEND: readonly (readonly [word: string, text: string])[] = [
   ['cut', 'partitioned'],
 ]
 
-const Legend = ({ sequence }: { readonly sequence: Sequence }) => {
+const Legend = ({ sequence }: { readonly sequence: SequenceDiagram }) => {
   const words = new Set<string>(
     sequence.steps.flatMap(({ marks = [] }) =>
       marks.flatMap(([, { status, health }]) => [status, health]),
@@ -42,7 +42,7 @@ const Legend = ({ sequence }: { readonly sequence: Sequence }) => {
 /** A name that is too long keeps its number. */
 const NUMBER = /-\d+$/
 
-const Heads = ({ sequence }: { readonly sequence: Sequence }) => {
+const Heads = ({ sequence }: { readonly sequence: SequenceDiagram }) => {
   const { lanes } = sequence
   const short = [...shortNamesOf(lanes.map(({ name }) => name.replace(/ (?=\d+$)/, '-'))).values()]
   return (
@@ -65,7 +65,7 @@ export const Diagram = ({
   walk: { rows, position, choose, toggle },
   marks,
 }: {
-  readonly sequence: Sequence
+  readonly sequence: SequenceDiagram
   readonly walk: Walk
   readonly marks: readonly (readonly LaneMark[])[]
 }) => {

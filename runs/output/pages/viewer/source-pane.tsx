@@ -1,11 +1,11 @@
 /** The pane with the source around the lines of the chosen step. */
 
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import type { Sequence } from '../../../explain/story/sequence/sequence-data.ts'
+import type { SequenceDiagram } from '../../../explain/story/sequence/sequence-data.ts'
 import { linesAround, placeOf } from '../../../explain/story/sequence/source-place.ts'
 
 /** The lines around these places, file by file. Excerpts that touch are one. */
-const excerptsOf = ({ sources }: Sequence, places: readonly string[]) => {
+const excerptsOf = ({ sources }: SequenceDiagram, places: readonly string[]) => {
   const known = places
     .flatMap((text) => placeOf(text) ?? [])
     .filter(({ file }) => Object.hasOwn(sources, file))
@@ -36,21 +36,24 @@ const titleOf = (places: readonly string[]): string =>
     })
     .join(', ')
 
-const whyNone = ({ sources, hasServerData }: Sequence, places: readonly string[]): string => {
+const whyNone = (
+  { sources, hasServerData }: SequenceDiagram,
+  places: readonly string[],
+): string => {
   if (Object.keys(sources).length > 0)
     return places.length === 0
       ? 'No line of the code belongs to this step.'
       : 'The source of this line could not be read.'
   return hasServerData
-    ? 'This page has no source, because it was not made from the files of the lock. Run the copied command with --html to get it.'
-    : 'A trace does not have the source. To see it, use locksim replay with --html.'
+    ? 'No line of the lock is known for this run. In the playground, built-in locks have no source; run the copied command with --html to get it.'
+    : 'The source is missing, because this is a saved trace, or a run that could not be repeated. For a trace, locksim replay with --html shows it.'
 }
 
 export const SourcePane = ({
   sequence,
   places,
 }: {
-  readonly sequence: Sequence
+  readonly sequence: SequenceDiagram
   readonly places: readonly string[]
 }) => {
   const pane = useRef<HTMLDivElement>(null)

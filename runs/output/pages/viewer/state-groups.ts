@@ -2,10 +2,15 @@
 
 import type {
   LaneMark,
-  Sequence,
+  SequenceDiagram,
   StateEntry,
 } from '../../../explain/story/sequence/sequence-data.ts'
-import { ALL_SERVERS, entriesAfter, entryText } from '../../../explain/story/sequence/state-at.ts'
+import {
+  ALL_SERVERS,
+  BELIEF,
+  entriesAfter,
+  entryText,
+} from '../../../explain/story/sequence/state-at.ts'
 import { lanesText } from '../../../explain/story/sequence/step-words.ts'
 
 export interface ListedEntry {
@@ -35,7 +40,7 @@ const listed = (before: Entries, after: Entries, nowMs: number): readonly Listed
       name,
       text,
       change: 'changed',
-      ...(old.value && old.value !== entry.value && { was: old.value }),
+      ...(name !== BELIEF && old.value && old.value !== entry.value && { was: old.value }),
     }
   }),
   ...[...before].flatMap(([name, { value = '' }]) =>
@@ -45,7 +50,7 @@ const listed = (before: Entries, after: Entries, nowMs: number): readonly Listed
 
 /** The state after the step `last`, compared with that before the step `first`. */
 export const stateGroups = (
-  sequence: Sequence,
+  sequence: SequenceDiagram,
   [first, last]: readonly [number, number],
   marks: readonly LaneMark[],
 ): readonly StateGroup[] => {

@@ -1,7 +1,7 @@
 /** The pane with the state after the chosen step. */
 
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import type { LaneMark, Sequence } from '../../../explain/story/sequence/sequence-data.ts'
+import type { LaneMark, SequenceDiagram } from '../../../explain/story/sequence/sequence-data.ts'
 import { stateGroups } from './state-groups.ts'
 import type { ListedEntry } from './state-groups.ts'
 import { laneColour } from './step-row.tsx'
@@ -28,7 +28,7 @@ export const StatePane = ({
   steps,
   marks,
 }: {
-  readonly sequence: Sequence
+  readonly sequence: SequenceDiagram
   /** The first and the last step of the chosen row. */
   readonly steps: readonly [number, number]
   readonly marks: readonly LaneMark[]
@@ -51,8 +51,9 @@ export const StatePane = ({
       <div class="scrolled" ref={pane} tabIndex={0} role="group" aria-label="State of each node">
         {!sequence.hasServerData && hasServers && (
           <p class="note">
-            A trace does not have the keys and rows of the servers, only what they have granted. To
-            see them, use <code>locksim replay</code> with <code>--html</code>.
+            The keys and rows of the servers are missing, because this is a saved trace, or a run
+            that could not be repeated. For a trace, <code>locksim replay</code> with{' '}
+            <code>--html</code> shows them.
           </p>
         )}
         <table>

@@ -3,7 +3,7 @@
 import { withShortTimes } from '../../../engine/plan/time-words.ts'
 import type {
   LaneMark,
-  Sequence,
+  SequenceDiagram,
   SequenceStep,
 } from '../../../explain/story/sequence/sequence-data.ts'
 import { repliesText, stepSentence } from '../../../explain/story/sequence/step-words.ts'
@@ -12,11 +12,11 @@ import { COLOURS } from '../chart/drawing.ts'
 import { momentText } from '../words.ts'
 
 /** The middle of a lane, in percent. */
-export const middleOf = (lane: number, { lanes }: Sequence): number =>
+export const middleOf = (lane: number, { lanes }: SequenceDiagram): number =>
   ((lane + 0.5) / lanes.length) * 100
 
 /** The clients come first, and have the colours of the overview. */
-export const laneColour = (lane: number, { lanes }: Sequence): string => {
+export const laneColour = (lane: number, { lanes }: SequenceDiagram): string => {
   const { role, node = '' } = lanes[lane] ?? {}
   const number = Number(/\d+$/.exec(node)?.[0] ?? 1)
   return role === 'client'
@@ -25,7 +25,7 @@ export const laneColour = (lane: number, { lanes }: Sequence): string => {
 }
 
 interface Drawn {
-  readonly sequence: Sequence
+  readonly sequence: SequenceDiagram
 }
 
 const Arrow = ({
@@ -102,7 +102,7 @@ const StepBody = ({ sequence, step }: Drawn & { readonly step: SequenceStep }) =
 
 /** What a screen reader says for a row. */
 export const rowSentence = (
-  sequence: Sequence,
+  sequence: SequenceDiagram,
   { step: index, fold, isFolded }: SequenceRow,
 ): string => {
   const step = sequence.steps[index] as SequenceStep

@@ -1,7 +1,7 @@
 /** The three linked panes below the overview: messages, state and source. */
 
 import { useMemo } from 'preact/hooks'
-import type { Sequence } from '../../../explain/story/sequence/sequence-data.ts'
+import type { SequenceDiagram } from '../../../explain/story/sequence/sequence-data.ts'
 import { marksOf } from '../../../explain/story/sequence/state-at.ts'
 import { numeral } from '../words.ts'
 import { Diagram } from './diagram.tsx'
@@ -15,7 +15,7 @@ export const Viewer = ({
   walk,
   hasLinks,
 }: {
-  readonly sequence: Sequence
+  readonly sequence: SequenceDiagram
   readonly walk: Walk
   /** Whether the address of the page names the step. */
   readonly hasLinks: boolean

@@ -1,7 +1,7 @@
 /** Walking through the rows of a diagram, some of which are folds. */
 
 import { useMemo, useState } from 'preact/hooks'
-import type { Sequence } from '../../../explain/story/sequence/sequence-data.ts'
+import type { SequenceDiagram } from '../../../explain/story/sequence/sequence-data.ts'
 import { rowsOfSequence } from '../../../explain/story/sequence/step-words.ts'
 import type { SequenceRow } from '../../../explain/story/sequence/step-words.ts'
 
@@ -16,7 +16,7 @@ export interface Walk {
   readonly toggle: (step: number) => void
 }
 
-export const useWalk = (sequence: Sequence, step: number, choose: Walk['choose']): Walk => {
+export const useWalk = (sequence: SequenceDiagram, step: number, choose: Walk['choose']): Walk => {
   const [opened, setOpened] = useState<ReadonlySet<number>>(new Set())
   const foldAt = (index: number) =>
     sequence.folds.find(({ first, last }) => first <= index && index <= last)
