@@ -92,7 +92,9 @@ export const findAwaited = (
         ...clients.filter((one) => one !== node && needed.includes(one)),
         ...(needed.includes(node) ? ['itself'] : []),
       ]
-      const isAnySender = silent.some(
+      // The trials may not have shown every node that can send it.
+      const others = clients.filter((one) => one !== node && !hasSent(events.slice(asked), one))
+      const isAnySender = others.some(
         (one) => !needed.includes(one) && isEnough([one, ...needed.slice(1)]),
       )
       return { count: needed.length, text: isAnySender ? kind : `${kind} from ${listOf(names)}` }

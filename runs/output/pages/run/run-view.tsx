@@ -50,7 +50,7 @@ export interface RunViewProps {
   readonly hidesAdvice?: boolean
   /** Changes the run as advised. */
   readonly onTryAdvice?: (() => void) | undefined
-  /** Shown between the picture and the steps. */
+  /** Shown between the picture and the verdicts. */
   readonly children?: ComponentChildren
 }
 
@@ -241,6 +241,7 @@ export const RunView = ({
     ),
     [drawing, differenceMs, onAddFault, onDragFault, onRemoveFault],
   )
+  const viewer = <Viewer sequence={sequence} walk={walk} hasLinks={ownsAddress} />
   const { tone, text, detail, kind = 'safety', isOfGuarantee = false } = picture.headline
   const button = (name: 'clocks' | 'compare', label: string) => (
     <button type="button" aria-pressed={choices[name]} onClick={toggle(name)}>
@@ -325,9 +326,10 @@ export const RunView = ({
           />
         </section>
       )}
-      {children}
-      <Viewer sequence={sequence} walk={walk} hasLinks={ownsAddress} />
+      {/* In the playground, the verdicts stand beside the controls that change them. */}
+      {children ?? viewer}
       <Verdicts picture={picture} onChoose={chooseAndShow} />
+      {children !== undefined && viewer}
       <EventList picture={picture} isChosen={isChosen} onChoose={chooseAndShow} />
       <p class="note keys">
         <kbd>←</kbd> <kbd>→</kbd> next step, with <kbd>Shift</kbd> next sentence · <kbd>Enter</kbd>{' '}
