@@ -43,7 +43,7 @@ export const Viewer = ({
         </h2>
         <button
           type="button"
-          aria-label="Previous step"
+          aria-label="Step back"
           disabled={position === 0}
           onClick={() => move(-1)}
         >
@@ -51,7 +51,7 @@ export const Viewer = ({
         </button>
         <button
           type="button"
-          aria-label="Next step"
+          aria-label="Step forward"
           disabled={position === rows.length - 1}
           onClick={() => move(1)}
         >
