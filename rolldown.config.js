@@ -1,9 +1,9 @@
 // What the package runs: few files instead of hundreds, as most of the time of a short command goes into loading modules.
 // `dist/` itself mirrors the folders, for tests, benchmarks and declarations.
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { eachMapping, TraceMap } from '@jridgewell/trace-mapping'
 import { defineConfig } from 'rolldown'
 import { commonJs } from './.ci/commonjs.mjs'
+import { lockLineTableOf } from './dist/docs/generate/lock-lines.js'
 
 const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8'))
 /** Development dependencies are bundled. So is valibot, which is installed only for its types: loading all of it takes longer than a run. For fast-check, see `commonJs`. */
@@ -100,10 +100,7 @@ const sourceMaps = {
   },
 }
 
-/**
- * Replaces the source maps by one small table: by bundle and lock, the lines of the bundle that come from that lock. Each has its columns with
- * their lines in `algorithms/`.
- */
+/** Replaces the source maps by one small table for each bundle that has a built-in lock. */
 const lockLines = {
   name: 'lock-lines',
   writeBundle({ dir }, bundle) {
@@ -111,12 +108,8 @@ const lockLines = {
     for (const { fileName, map } of Object.values(bundle)) {
       if (map === undefined || map === null) continue
       rmSync(`${dir}/${fileName}.map`, { force: true })
-      eachMapping(new TraceMap(map), ({ generatedLine, generatedColumn, source, originalLine }) => {
-        const lock = /algorithms\/(?:.+\/)?([^/]+\.ts)$/.exec(source ?? '')?.[1]
-        if (lock === undefined) return
-        const columns = (((table[fileName] ??= {})[lock] ??= {})[generatedLine] ??= [])
-        if (columns.at(-1)?.[1] !== originalLine) columns.push([generatedColumn, originalLine])
-      })
+      const own = lockLineTableOf(map)
+      if (Object.keys(own).length > 0) table[fileName] = own
     }
     writeFileSync(`${dir}/lock-lines.json`, JSON.stringify(table))
   },

@@ -1,4 +1,4 @@
-/** Completes the web site after its pages are built: the results in the table of locks, and the page of one run. */
+/** Completes the web site after its pages are built: the results in the table of locks, the sources for the playground, and the page of one run. */
 
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,11 +9,14 @@ import { tableJson } from './table-json.ts'
 import { run } from '../../runs/engine/runner/runner.ts'
 import { planScenario, scenarioNamed } from '../../runs/plans/scenarios/index.ts'
 import { recordedRows, ROOT } from './records.ts'
+import { addLockSources } from './lock-lines.ts'
 
 const SITE = join(ROOT, 'dist/bundle/site')
 const TABLE = join(SITE, 'locks.html')
 
 renameSync(join(SITE, 'play.html'), join(SITE, 'index.html'))
+
+addLockSources(SITE)
 
 const table = dataText(tableJson(recordedRows()))
 writeFileSync(

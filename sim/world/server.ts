@@ -251,7 +251,9 @@ export class Server implements Outbox {
   contents(): readonly Content[] {
     const { service, state, clock, node } = this
     const { nowMs } = this.world.kernel
-    const listed = callService(service, this.place(), 'contents', () => service.contents?.(state))
+    const listed = callService(service, this.place(), 'contents', () =>
+      service.contents?.(state).map((one) => ({ ...one, name: String(one.name as unknown) })),
+    )
     if (listed === undefined)
       return [...fieldTexts(state)].map(([name, value]) => ({ name, value }))
     return listed.map((one) => {

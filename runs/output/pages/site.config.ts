@@ -21,6 +21,8 @@ export default defineConfig({
     outDir: '../../../dist/bundle/site',
     emptyOutDir: true,
     target: 'es2022',
+    // `addLockSources` takes the lines and the sources of the locks from them, and deletes them.
+    sourcemap: 'hidden',
     rollupOptions: {
       input: ['play.html', 'locks.html'].map((name) => join(import.meta.dirname, name)),
     },

@@ -5,6 +5,8 @@ import { basename, dirname, isAbsolute, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { isOwnCode, PACKAGE_FOLDER } from '../../files/version.ts'
 import { withoutTraps } from '../../user-code/traps/traps.ts'
+import { lockLineAt } from '../../engine/plan/lock-line-table.ts'
+import type { LockLineTable } from '../../engine/plan/lock-line-table.ts'
 
 export type Frames = readonly NodeJS.CallSite[]
 
@@ -37,10 +39,8 @@ export const fileOf = (frame: NodeJS.CallSite): string | undefined => {
   return name.startsWith('file:') ? pathOfUrl(name) : isAbsolute(name) ? name : undefined
 }
 
-/** By bundle, lock and line of the bundle: each column, counted from 0, from which on another line of the lock applies. */
-type Table = Readonly<
-  Record<string, Readonly<Record<string, Readonly<Record<string, readonly [number, number][]>>>>>
->
+/** By the name of a bundle. */
+type Table = Readonly<Record<string, LockLineTable>>
 
 const FILE = join(PACKAGE_FOLDER, 'dist/bundle/lock-lines.json')
 
@@ -50,11 +50,7 @@ let table: Table | undefined
 const lockLineOf = (file: string, line: number, column: number): string | undefined => {
   // This is called during a run, where reading a file would be blamed on the lock.
   table ??= withoutTraps(() => JSON.parse(readFileSync(FILE, 'utf8')) as Table)
-  for (const [lock, lines] of Object.entries(table[basename(file)] ?? {})) {
-    const place = lines[line]?.findLast(([from]) => from < column)
-    if (place !== undefined) return `${lock}:${place[1]}`
-  }
-  return undefined
+  return lockLineAt(table[basename(file)] ?? {}, line, column)
 }
 
 /** The absolute path of a built-in lock, by the name of its file: `redlock.ts`. The files are sorted by service. */

@@ -111,6 +111,13 @@ describe('the diagram on the command line', () => {
     )
   })
 
+  it('is refused for several locks', async () => {
+    expect(await locksim('run --seed 42 --format mermaid')).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('name exactly one lock'),
+    })
+  })
+
   it('draws its lines in ASCII if the terminal has no Unicode', async () => {
     const { out } = await locksim(`${paused} --format sequence`, { unicode: false })
     expect(out).toMatch(/o----->-->-->-->--> {2}\|/)

@@ -19,6 +19,7 @@ import { run } from '../../../runs/engine/runner/runner.ts'
 import { addressOf, readAddress } from '../../../runs/output/pages/play/play-address.ts'
 import { barriersIn, chartTexts, collisionsIn } from '../../support/helpers/page-checks.ts'
 import { describePages } from '../../support/helpers/pages.ts'
+import { addLockSources } from '../../../docs/generate/lock-lines.ts'
 
 const ROOT = join(import.meta.dirname, '../../..')
 const TYPES: Readonly<Record<string, string>> = {
@@ -45,6 +46,7 @@ describePages('the playground', (pages) => {
       logLevel: 'error',
       build: { outDir: folder },
     })
+    addLockSources(folder)
     server = createServer((request, response) => {
       const path = new URL(request.url ?? '', 'http://local').pathname
       response.setHeader('content-type', TYPES[extname(path)] ?? 'text/plain')

@@ -29,6 +29,24 @@ const site = (pages: Pages): void => {
   }
   const rows = (page: Page) => page.locator('tbody tr[id]')
 
+  it.each([
+    [
+      'lock=redlock&scenario=gc-pause&seed=42',
+      /redlock\.ts:\d+/,
+      /master\.setIfAbsent/,
+      /key lock client-2/,
+    ],
+    ['lock=lamport&scenario=calm', /lamport\.ts:\d+/, /peer\.send/, /node 0[^]*queue/],
+  ])(
+    'shows the state and the source of a built-in lock in the playground: %s',
+    async (hash, file, line, state) => {
+      const page = await open(`#${hash}`)
+      expect(await page.locator('.source h3').innerText()).toMatch(file)
+      expect((await page.locator('.source .is-named').allInnerTexts()).join()).toMatch(line)
+      expect(await page.locator('.state').innerText()).toMatch(state)
+    },
+  )
+
   it('has a table of every lock under every class of faults', async () => {
     const page = await open('locks.html')
     expect(await rows(page).count()).toBe(algorithms.length)

@@ -65,7 +65,7 @@ const OPENINGS: Readonly<Record<keyof typeof CASES, Partial<Record<Part, RegExp>
   row: {
     step: /DELETE FROM method_lock WHERE key = 'client-1\.1' 0/,
     waits: /client-2 waits for row method_lock lock of client-1, which is not using it/,
-    marked: /delete\(TABLE, owner,/,
+    marked: /yield\* deleteRow\(.*delete\(TABLE, owner,/,
     overview: /waits until the run ends/,
   },
   maekawa: {
@@ -192,6 +192,18 @@ describePages('the trace viewer', (pages) => {
     expect(source).toMatch(/redis:\/\/:<password>@redis.*password = '<secret>' \/\/ <API_KEY>/)
     expect(source).toContain(markup)
     expect(await page.locator('img').count()).toBe(0)
+  })
+
+  it('names the connection of each statement if a job has several', async () => {
+    const source = CASES.balance.files['balance.mjs'].replace(
+      'const before = await balance()',
+      "await (await pool.connect()).query('BEGIN')\n  const before = await balance()",
+    )
+    const { locksim } = projectOf({ ...CASES.balance, files: { 'balance.mjs': source } })
+    const { out } = locksim('replay plan.json --trust --format mermaid')
+    expect(out).toMatch(
+      /BEGIN\n.*\n.*on connection 1\n[^]*SELECT balance.*\n.*\n.*on connection 2\n/,
+    )
   })
 
   it('has the answer of limit in its heading', async () => {

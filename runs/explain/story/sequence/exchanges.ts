@@ -4,7 +4,7 @@ import type { TraceEvent } from '#sim'
 import { receiverOf } from '../../../engine/plan/job-words.ts'
 import { jobRequestsIn } from '../../../engine/requests/job-requests.ts'
 import { isObject, isUpkeep } from '../../../engine/requests/message-rows.ts'
-import { quotedText } from '../../../engine/requests/quoted-text.ts'
+import { quotedText, spokenWords } from '../../../engine/requests/quoted-text.ts'
 import { replyTo } from '../../../engine/requests/reply-words.ts'
 import { isSqlQuery } from '../../../engine/requests/sql-text.ts'
 import type { RunSetup } from '../../../engine/run/setup.ts'
@@ -29,8 +29,8 @@ export interface Exchange {
   readonly text: string
   /** The line that sends it, and its callers. */
   readonly sources: readonly (string | undefined)[]
-  /** For SQL, if its client has several connections: which one, from 1. */
-  readonly connection: number | undefined
+  /** What its text leaves out: the code of its script, or which of several connections it uses. */
+  readonly details: readonly string[]
   /** The same for one request to several servers. */
   readonly volley: string
   readonly isUpkeep: boolean
@@ -82,10 +82,15 @@ export const exchangesIn = ({
     const job = asked.get(sent)
     const isHttp = operationOf(body) === 'host'
     const isOfStore = nodes.stores.includes(to) && !isHttp
-    const { op, value, token, method, host, path } = Object(body) as Record<
-      string,
-      string | undefined
-    >
+    const {
+      op,
+      value,
+      token,
+      method,
+      host,
+      path,
+      text: script,
+    } = Object(body) as Record<string, string | undefined>
     const text =
       job?.text ??
       (isObject(body) && body['kind'] === 'session' ? 'connect' : undefined) ??
@@ -96,13 +101,19 @@ export const exchangesIn = ({
         : isHttp
           ? `${method} ${host}${path}`
           : quotedText(body))
+    const connection = connectionOf(sent, index)
     const hasValues = job !== undefined || isHttp || isSqlQuery(body) || redis.includes(to)
     return {
       sent,
       receiver: job ? receiverOf(job) : isHttp ? String(host) : to,
       text,
       sources: [job?.source ?? sent.source, ...(furtherLines?.get(index) ?? [])],
-      connection: connectionOf(sent, index),
+      details: [
+        ...(op === 'eval' && typeof script === 'string'
+          ? [`script: ${spokenWords([script])}`]
+          : []),
+        ...(connection === undefined ? [] : [`on connection ${connection}`]),
+      ],
       volley: `${node} ${Math.floor(atMs / PROMPT_MS)} ${text}`,
       isUpkeep: lock.kind === 'operation' ? job === undefined || node === 'setup' : isUpkeep(body),
       replyText(reply) {

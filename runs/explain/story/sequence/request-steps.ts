@@ -22,7 +22,7 @@ export const requestSteps = (drafts: Drafts, exchanges: ReadonlyMap<number, Exch
 
   const stepOf = (event: OfMessage, exchange: Exchange): StepDraft | undefined => {
     const { atMs, message } = event
-    const { sent, text, sources, volley, isUpkeep, connection } = exchange
+    const { sent, text, sources, volley, isUpkeep, details } = exchange
     const client = drafts.laneOf(sent.node)
     const server = drafts.laneOf(exchange.receiver, 'store')
     const common = { atMs, sources, isUpkeep, mayRepeat: true }
@@ -50,7 +50,7 @@ export const requestSteps = (drafts: Drafts, exchanges: ReadonlyMap<number, Exch
         const step = drafts.addOrJoin({ ...outward, kind: 'message' }, 'to', server)
         if (arrival !== undefined) remark(step, 'it arrives a second time')
         else if (!exchange.isPrompt) remark(step, `sent ${shortTime(atMs - sent.atMs)} earlier`)
-        if (connection !== undefined) remark(step, `on connection ${connection}`)
+        for (const detail of details) remark(step, detail)
         arrivals.set(message, step)
         return step
       }

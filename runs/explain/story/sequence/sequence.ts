@@ -111,7 +111,8 @@ export const sequenceOf = (
   } of deciding) {
     // With consensus, a request takes effect at a later step.
     const isShown = step.changes.length > 0 || effect?.includes(' still ') === true
-    if (effect !== undefined && isShown && step.remarks.length === 0) remark(step, effect)
+    if (effect !== undefined && isShown && !step.remarks.some((one) => one.includes('the lock')))
+      remark(step, effect)
   }
   const blamed = (repair?.frames ?? []).flatMap(({ firstLine, lines }) =>
     lines.map((_line, at) => `:${firstLine + at}`),

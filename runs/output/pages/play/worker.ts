@@ -6,6 +6,7 @@ import { findCounterexample } from '../../../commands/play/find.ts'
 import { lockChoiceOf } from '../../../commands/play/lock-menu.ts'
 import { playRun } from '../../../commands/play/play-run.ts'
 import type { WorkerAnswer, WorkerRequest } from './protocol.ts'
+import { loadLockSources } from './lock-sources.ts'
 
 const say = (answer: WorkerAnswer): void => postMessage(answer)
 
@@ -27,4 +28,4 @@ addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {
     say({ error: error instanceof Error ? error.message : String(error) })
   }
 })
-say({ ready: true })
+void loadLockSources().then(() => say({ ready: true }))

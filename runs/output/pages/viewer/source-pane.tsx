@@ -45,7 +45,7 @@ const whyNone = (
       ? 'No line of the code belongs to this step.'
       : 'The source of this line could not be read.'
   return hasServerData
-    ? 'No line of the lock is known for this run. In the playground, built-in locks have no source; run the copied command with --html to get it.'
+    ? 'No line of the lock is known for this run.'
     : 'The source is missing, because this is a saved trace, or a run that could not be repeated. For a trace, locksim replay with --html shows it.'
 }
 
