@@ -96,7 +96,7 @@ export const sequenceText = (
     text: string,
     colour = (one: string) => one,
   ) =>
-    wrap(text, room).map((line, index) => {
+    wrap(text.replaceAll(/(?<=\d) (?=m?s\b)/g, '\u00A0'), room).map((line, index) => {
       const cells = index === 0 ? first : cellsOf(step)
       return `${paint.dim((index === 0 ? time : '').padStart(timeColumns))}  ${cells.join('')}${colour(line)}`
     })
@@ -140,5 +140,5 @@ export const sequenceText = (
     `${'time'.padStart(timeColumns)}  ${shortNames.map((name) => name.padEnd(pitch)).join('')}`.trimEnd(),
     ...lines,
     ...hint,
-  ]).replaceAll('\u00A0', ' ')
+  ])
 }
