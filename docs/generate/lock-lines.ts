@@ -10,6 +10,7 @@ import type { LockLineTable } from '../../runs/engine/plan/lock-line-table.ts'
 const lockFileOf = (source: string | null): string | undefined =>
   /algorithms\/(?:.+\/)?([^/]+\.ts)$/.exec(source ?? '')?.[1]
 
+/** @public `rolldown.config.js` imports it from `dist`. */
 export const lockLineTableOf = (map: SourceMapInput): LockLineTable => {
   const table: Record<number, [number, string][]> = {}
   eachMapping(new TraceMap(map), ({ generatedLine, generatedColumn, source, originalLine }) => {
