@@ -188,5 +188,16 @@ export const draftSteps = (
   if (!isStuckPast) sayWhoWaits()
   if (drafts.hasPending || drafts.steps.length === 0)
     drafts.add({ kind: 'note', atMs: events.at(-1)?.atMs ?? 0, from: [], text: 'the run ends' })
-  return { lanes: drafts.lanes, steps: drafts.steps, start, stepOfEvent, waitSteps }
+  /** The step of an event, or else the first one that shows what follows it. */
+  const stepAt = (event: number): number => {
+    for (let index = event; index < events.length; index++) {
+      const step = stepOfEvent[index]
+      if (step !== undefined && (index === event || step.atMs >= (events[event]?.atMs ?? 0)))
+        return step.index
+    }
+    return drafts.steps.length - 1
+  }
+  return { lanes: drafts.lanes, steps: drafts.steps, start, stepOfEvent, stepAt, waitSteps }
 }
+
+export type DraftedSteps = ReturnType<typeof draftSteps>

@@ -17,11 +17,16 @@ export interface StepDraft extends Pick<SequenceStep, 'kind' | 'atMs' | 'text'> 
   readonly group?: string
   /** Set for a heartbeat, or for what a client library or `setup` sends. */
   readonly isUpkeep?: boolean
+  /** Set for a reply, or for the lack of one. */
+  readonly isHomeward?: boolean
   /** Whether it can be a part of a retry. */
   readonly mayRepeat?: boolean
 }
 
-type NewStep = Pick<StepDraft, 'kind' | 'atMs' | 'text' | 'group' | 'isUpkeep' | 'mayRepeat'> & {
+type NewStep = Pick<
+  StepDraft,
+  'kind' | 'atMs' | 'text' | 'group' | 'isUpkeep' | 'isHomeward' | 'mayRepeat'
+> & {
   readonly from: readonly number[]
   readonly to?: readonly number[]
   readonly sources?: readonly (string | undefined)[]

@@ -9,10 +9,10 @@ const STEPS_MIN = 3
 const KINDS_MAX = 3
 
 /** The same for two attempts. Their requests differ in numbers and random values, and their replies in long numbers, such as a TTL. */
-const shapeOf = ({ kind, from, to, text, replies }: StepDraft): string =>
+const shapeOf = ({ kind, from, to, text, replies, isHomeward }: StepDraft): string =>
   [
     kind,
-    kind === 'reply' || text.includes('times out') ? to : from,
+    isHomeward ? to : from,
     text.replaceAll(/[\w.]*\d[\w.…]*/g, '?'),
     [...replies.keys()]
       .toSorted()
@@ -22,8 +22,8 @@ const shapeOf = ({ kind, from, to, text, replies }: StepDraft): string =>
 
 const foldText = (steps: readonly StepDraft[], lanes: readonly SequenceLane[]): string => {
   const counts = new Map<string, number>()
-  for (const { kind, from, text, isUpkeep } of steps) {
-    if (kind === 'reply' || kind === 'note' || text.includes('times out')) continue
+  for (const { kind, from, text, isUpkeep, isHomeward } of steps) {
+    if (isHomeward === true || kind === 'note') continue
     const verb =
       isUpkeep === true && /^PING\b/.test(text) ? 'heartbeat' : text.split(/[ (]/, 1).join()
     const what = `${lanes[from[0] ?? -1]?.name} ${verb}`
@@ -56,9 +56,7 @@ export const foldsOf = (
   }
   for (const step of steps) {
     for (const [lane] of step.marks) seen[lane]?.clear()
-    const isHomeward =
-      lanes[step.to[0] ?? -1]?.role === 'client' && lanes[step.from[0] ?? -1]?.role !== 'client'
-    const own = seen[(isHomeward ? step.to : step.from)[0] ?? -1] ?? new Set()
+    const own = seen[(step.isHomeward ? step.to : step.from)[0] ?? -1] ?? new Set()
     const isRepeated = step.mayRepeat === true && own.size === own.add(shapeOf(step)).size
     if (kept.has(step.index) || !(isRepeated || step.isUpkeep === true)) close(step.index)
   }

@@ -34,6 +34,7 @@ export const requestSteps = (drafts: Drafts, exchanges: ReadonlyMap<number, Exch
       from: [server],
       to: [client],
       group: `${volley} ${words}`,
+      isHomeward: true,
     })
     const arrival = arrivals.get(message)
     switch (event.kind) {

@@ -124,6 +124,14 @@ describe('a client that never gets the lock', () => {
   })
 })
 
+describe('a grant while another client holds the lock', () => {
+  it('is marked, and the diagram opens there', () => {
+    const { sequence, sentences } = drawn('no-lock')
+    expect(sequence.steps[sequence.opensAt]).toMatchObject({ isHarm: true })
+    expect(sentences[sequence.opensAt]).toBe('client-2 gets the lock too')
+  })
+})
+
 describe('a diagram for Mermaid', () => {
   it('has the messages if mermaidOf gets the run', () => {
     const { story, run } = drawn('redlock', { clients: 1 })
