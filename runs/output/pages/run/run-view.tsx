@@ -94,9 +94,9 @@ const PRINTED_WIDTH = 960
 /** The width of an element, also after the window has changed, and for printing. */
 const useWidth = () => {
   const element = useRef<HTMLDivElement>(null)
-  // With the right width from the start, the chart is drawn only once.
+  // With the right width from the start, the chart is drawn only once. Tests render it without a document.
   const [width, setWidth] = useState(() =>
-    Math.max(280, document.querySelector('main')?.clientWidth ?? 1_000),
+    Math.max(280, globalThis.document?.querySelector('main')?.clientWidth ?? 1_000),
   )
   useLayoutEffect(() => {
     const { current } = element

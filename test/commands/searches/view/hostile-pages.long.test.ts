@@ -18,6 +18,8 @@ import { Chart } from '../../../../runs/output/pages/chart/chart.tsx'
 import { drawingOf } from '../../../../runs/output/pages/chart/drawing.ts'
 import { RunView } from '../../../../runs/output/pages/run/run-view.tsx'
 import { randomRuns } from '../../../support/runner/search/random-runs.ts'
+import { sequenceText } from '../../../../runs/output/text/sequence-text.ts'
+import { plainStyle } from '../../../../runs/output/text/style.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'locksim-hostile-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -37,17 +39,19 @@ const pageOf = (lines: readonly string[]): RunPage | undefined => {
   }
 }
 
-/** Everything that can be seen of a run: the page as it opens, and a narrow chart with messages and clocks. */
-const shown = ({ picture, copies }: RunPage): string => {
+/** Everything that can be seen of a run: the page as it opens, and a narrow chart with clocks. */
+const shown = ({ picture, sequence, cause, copies }: RunPage): string => {
   const toMs = Math.min(picture.endMs, 100)
   const charts = [
     { fromMs: 0, toMs: picture.endMs },
     { fromMs: toMs / 2, toMs },
   ].map((window) => {
-    const view = { ...window, messages: true, clocks: true }
+    const view = { ...window, clocks: true }
     return h(Chart, { drawing: drawingOf({ picture, view, width: 380, id: 'one' }), width: 380 })
   })
-  return [h(RunView, { picture, copies }), ...charts].map((node) => render(node)).join('\n')
+  return [h(RunView, { picture, sequence, cause, copies }), ...charts]
+    .map((node) => render(node))
+    .join('\n')
 }
 
 const TAG = /<(\w+)((?:\s[^\s=>]+(?:="[^"]*")?)*)\s*\/?>/g
@@ -83,6 +87,9 @@ describe('the page of a hostile trace', () => {
         expect(html).not.toMatch(/<(?:script|img|iframe|!--)/i)
         expect(html).not.toMatch(/\p{Bidi_Control}/u)
         expect(wrongIn(html)).toEqual([])
+        expect(sequenceText(page.sequence, '', true, plainStyle)).not.toMatch(
+          /(?!\n)[\p{Cc}\p{Bidi_Control}]/u,
+        )
         const data = dataText(page)
         expect(data).not.toMatch(/[<\u2028\u2029]/)
         expect(JSON.stringify(JSON.parse(data))).toBe(JSON.stringify(page))
@@ -98,6 +105,6 @@ describe('the page of a hostile trace', () => {
     const page = pageText({ copies: [{ name: text, text }] } as unknown as RunPage)
     expect(page.split('<script').length).toBe(empty.split('<script').length)
     const [, data = ''] = /id="data">([^]*?)<\/script>/.exec(page) ?? []
-    expect(JSON.parse(data)).toEqual({ copies: [{ name: text, text }] })
+    expect(JSON.parse(data)).toEqual({ copies: [{ name: text, text }], picture: { messages: [] } })
   })
 })
