@@ -9,12 +9,13 @@ import { answerSafely } from '../results/search-similar.ts'
 import { runAndRecord } from '../results/show-run.ts'
 import { printable } from '../../runs/engine/plan/printable.ts'
 import { violatedWords } from '../../runs/output/text/limit-text.ts'
+import { withUnbrokenTimes } from '../../runs/engine/plan/time-words.ts'
 
 /** The answer of the command. Its times must not be rounded, as those of a page otherwise are. */
 const headingOf = (answer: PauseAnswer, shortest: BreakingPause) => {
   const { headline, lines } = violatedWords(answer, shortest)
   const { when = lines['why'] } = lines
-  const exact = (text: string): string => printable(text).replaceAll(/(?<=\d) ms\b/g, '\u00A0ms')
+  const exact = (text: string): string => withUnbrokenTimes(printable(text))
   return {
     text: exact(headline),
     ...(when && { detail: exact(lines['when'] ? `it begins ${when}` : when) }),

@@ -16,6 +16,10 @@ export const withShortTimes = (text: string): string =>
       shortTime(Number(digits.replaceAll(',', ''))),
     )
 
+/** Keeps each time on one line with its unit. Such a time is no longer rounded by `withShortTimes`. */
+export const withUnbrokenTimes = (text: string): string =>
+  text.replaceAll(/(?<=\d) (?=m?s\b)/g, '\u00A0')
+
 /** A column of times. Those that would look the same get their ms. */
 export const distinctTimes = (times: readonly number[]): readonly string[] => {
   const whole = times.map(Math.round)

@@ -9,6 +9,7 @@ import { statement } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
 import { hanging, pageOf, printable } from './style.ts'
 import type { Style } from './style.ts'
+import { withUnbrokenTimes } from '../../engine/plan/time-words.ts'
 
 /** An answer in words. */
 export interface LimitWords {
@@ -146,7 +147,7 @@ const LABEL_COLUMNS = 7
 
 /** Keeps each time with its unit, and each option with its value, in one line. */
 const unbroken = (text: string): string =>
-  text.replaceAll(/(?<=\d) (?=m?s\b)|(?<=--set|--fencing) /g, '\u00A0')
+  withUnbrokenTimes(text).replaceAll(/(?<=--set|--fencing) /g, '\u00A0')
 
 /** The page for an answer. */
 export const limitText = (

@@ -1,6 +1,6 @@
 /** The sequence diagram of a run as text: a column per node, and the label of each arrow beside it. */
 
-import { shortTime, withShortTimes } from '../../engine/plan/time-words.ts'
+import { shortTime, withShortTimes, withUnbrokenTimes } from '../../engine/plan/time-words.ts'
 import { wrap } from '../../engine/plan/wrap.ts'
 import type {
   LaneMark,
@@ -96,7 +96,7 @@ export const sequenceText = (
     text: string,
     colour = (one: string) => one,
   ) =>
-    wrap(text.replaceAll(/(?<=\d) (?=m?s\b)/g, '\u00A0'), room).map((line, index) => {
+    wrap(withUnbrokenTimes(text), room).map((line, index) => {
       const cells = index === 0 ? first : cellsOf(step)
       return `${paint.dim((index === 0 ? time : '').padStart(timeColumns))}  ${cells.join('')}${colour(line)}`
     })

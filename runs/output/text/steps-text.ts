@@ -1,6 +1,6 @@
 /** The steps of a run as lines: a time, a mark and a sentence each, and for a request its reply and its effect. */
 
-import { distinctTimes } from '../../engine/plan/time-words.ts'
+import { distinctTimes, withUnbrokenTimes } from '../../engine/plan/time-words.ts'
 import { listed } from '../../engine/plan/wrap.ts'
 import type { ShownStep } from '../../explain/story/steps.ts'
 import { signed } from '../verdict-signs.ts'
@@ -71,7 +71,7 @@ export const stepLines = (input: StepsInput, style: Style): readonly string[] =>
   const lead = (time: string, mark: string): string =>
     `${paint.dim(time.padStart(columns + 1))} ${mark} `
   const below = (text: string, colour = same) =>
-    indented(columns + 6, text.replaceAll(/(?<=\d) (?=m?s\b)/g, '\u00A0'), style, colour)
+    indented(columns + 6, withUnbrokenTimes(text), style, colour)
   const lines = steps.flatMap(({ text, request, effects = [], isFault, isHarm }, index) => {
     const mark = isHarm ? signed(sign, style) : isFault ? paint.warn(glyphs.fault) : ' '
     const label = lead(times[index] ?? '', mark)
