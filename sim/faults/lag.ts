@@ -19,6 +19,8 @@ const schema = v.strictObject({
   node: nodeName,
   ...common,
   forMs: milliseconds,
+  /** Whether the commits reach it meanwhile, so that `pg_last_wal_receive_lsn()` is ahead of its data. */
+  receives: v.exactOptional(v.boolean()),
 })
 
 /** The replica is busy with a large transaction, or waits for a long query. */
@@ -32,8 +34,8 @@ export const lag = defineFault<v.InferOutput<typeof schema>>({
   past: (plan) => `the replica ${plan.node} lagged${lastingWords(plan, plan.node)}`,
   noun: () => 'replica lag',
   byNameOnly: true,
-  begin(world, { node }, tookEffect) {
-    const end = world.serverOn(world.node(node))?.holdPeerMessages()
+  begin(world, { node, receives }, tookEffect) {
+    const end = world.serverOn(world.node(node))?.holdPeerMessages(receives)
     if (end !== undefined) tookEffect()
     return end
   },

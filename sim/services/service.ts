@@ -224,6 +224,8 @@ export interface Service<State, Body, PeerBody, Options, Client, View> {
    * that it has.
    */
   takeOver?(state: State, leader: State): boolean
+  /** @internal A lagging replica has received this message, and will handle it later. */
+  receiveEarly?(state: State, body: never): void
   /** The reason, if its disk cannot be lost. Random faults then never remove it. */
   readonly keepsDisk?: string
   /** Whether its one node stands for a service that its provider replicates. `describe` then does not judge its availability. */

@@ -106,6 +106,8 @@ export class Server implements Outbox {
   view: unknown
   /** Set while it lags: the messages of other servers that it has yet to handle. */
   private peerBacklog: Input<unknown, unknown>[] | undefined
+  /** Whether it knows of them already. */
+  private receivesBacklog = false
   private readonly world: World
   private state: unknown
   private readonly alarm: Alarm
@@ -281,8 +283,9 @@ export class Server implements Outbox {
   }
 
   /** Returns the function that lets it handle them; undefined if they are held already. */
-  holdPeerMessages(): (() => void) | undefined {
+  holdPeerMessages(receives = false): (() => void) | undefined {
     if (this.peerBacklog !== undefined) return undefined
+    this.receivesBacklog = receives
     const backlog = (this.peerBacklog = [])
     return () => {
       this.peerBacklog = undefined
@@ -372,8 +375,9 @@ export class Server implements Outbox {
         })
       }
       const input = { kind: 'peer', from: this.index, body: message } as const
-      if (other.peerBacklog === undefined) other.take(input)
-      else other.peerBacklog.push(input)
+      if (other.peerBacklog === undefined) return other.take(input)
+      other.peerBacklog.push(input)
+      if (other.receivesBacklog) other.service.receiveEarly?.(other.state, message as never)
     }
     new PeerMessage(
       this.world,

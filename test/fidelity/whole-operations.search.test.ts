@@ -16,7 +16,7 @@ const ROUNDS_PROCESS = join(
   import.meta.dirname,
   '../../dist/test/fidelity/real/operation-rounds.js',
 )
-const ports = { primary: 0, standby: 0 }
+const ports = { primary: 0, standbys: [0, 0] }
 
 const started = async (primaryPort?: number) => {
   const server = await startPostgres(undefined, primaryPort)
@@ -26,9 +26,9 @@ const started = async (primaryPort?: number) => {
 
 beforeAll(async () => {
   const primary = await started()
-  const standby = await started(primary.port)
-  Object.assign(ports, { primary: primary.port, standby: standby.port })
-  return () => Promise.all([primary.end(), standby.end()])
+  const standbys = [await started(primary.port), await started(primary.port)]
+  Object.assign(ports, { primary: primary.port, standbys: standbys.map(({ port }) => port) })
+  return () => Promise.all([primary, ...standbys].map((server) => server.end()))
 })
 
 const onRealServer = async (reference: string): Promise<RoundsResult> => {

@@ -1,9 +1,11 @@
 /** What a request and its reply mean: whether it writes, what it is about, and its result. */
 
 import { redisKeysOf } from '#sim'
-import type { SqlReply } from '#sim'
+import type { HostRequest, SqlReply } from '#sim'
 import { onlyReads } from './job-requests.ts'
+import type { JobRequest } from './job-requests.ts'
 import { isScript } from './message-rows.ts'
+import { isSqlQuery, sqlText } from './sql-text.ts'
 
 export interface RequestMeaning {
   readonly store: 'sql' | 'redis' | 'http'
@@ -78,4 +80,21 @@ export const redisMeaning = (
     isInTransaction: value === 'QUEUED',
     content: body.text,
   }
+}
+
+const httpMeaning = (body: HostRequest, reply?: { status: number }): RequestMeaning => ({
+  store: 'http',
+  verb: body.what.replace(/ .*/, ''),
+  targets: [body.host],
+  text: body.what.replace(' ', ` ${body.host}`),
+  isWrite: body.writes,
+  result: reply !== undefined && reply.status < 400 ? 'done' : 'error',
+  ...body.payload,
+})
+
+export const meaningOf = ({ asked: { text }, sent, answered }: JobRequest): RequestMeaning => {
+  const body = sent?.body as object
+  const { value } = (answered?.body ?? {}) as { readonly value?: never }
+  if (isSqlQuery(body)) return sqlMeaning(sqlText(body), value)
+  return 'host' in body ? httpMeaning(body as HostRequest, value) : redisMeaning(text, body, value)
 }

@@ -121,7 +121,7 @@ export interface Examined extends ExaminationSummary {
 }
 
 /** Raised when the systematic runs or the rules can find more, so that an older record stays valid. */
-export const EXAMINATION_EDITION = 7
+export const EXAMINATION_EDITION = 8
 
 export const NOT_EXAMINED: Examined = { runs: 0, cutOff: 0, defects: [], limits: [] }
 

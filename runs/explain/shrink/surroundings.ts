@@ -68,6 +68,8 @@ export const calmerNetwork: Reduction = function* (plan) {
   const byDefault = DEFAULTS.network
   yield withLatency(plan, byDefault.latencyMs)
   const { minMs, maxMs } = latencyMs
+  // The only rounder latency of a fast network is 0, which no network has.
+  if (maxMs < byDefault.latencyMs.minMs) return
   for (const smaller of simplerNumbers(maxMs, { least: Math.ceil(minMs) })) {
     yield withLatency(plan, { minMs, maxMs: smaller })
   }

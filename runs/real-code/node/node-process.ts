@@ -1,5 +1,6 @@
 /** A simulated Node process: its clocks, timers and event loop. */
 
+import { EPOCH_MS } from '../../engine/plan/epoch.ts'
 import { stripVTControlCharacters } from 'node:util'
 import { clock, mark, monotonic, note, receive, SimulationError, wordsOf } from '#sim'
 import type {
@@ -26,8 +27,7 @@ import { followCode, withHiddenFrames } from './source-line.ts'
 import { connectToRest, isRestHost } from './upstash/connect-rest.ts'
 import type { DescribeWait, JobCall } from './jobs.ts'
 
-/** The date at virtual time 0, because code may not expect 1970. */
-export const EPOCH_MS = 1_700_000_000_000
+export { EPOCH_MS }
 const TICK_MS = 1 / 8
 /** Longest note from the output of a program, in characters. */
 const NOTE_MAX = 200

@@ -24,6 +24,12 @@ export interface Wal {
   readonly unflushed: WalRecord[]
   /** When a background process flushes them. */
   flushesAtMs: number
+  /** How many records are on disk, if there are no replicas. Otherwise their log has them. */
+  flushed: number
+  /** How many records it has received as a replica, if it lags or has been promoted. */
+  received?: number | undefined
+  /** How many records a primary had replayed when it was promoted or had recovered from a crash. */
+  recovered?: number | undefined
   /** Undefined until the first transaction after a start gets an id. */
   lastTransactionId?: number | undefined
   /** The sequences that were used since the last checkpoint: the true position, and how many numbers the logged one is ahead. */
@@ -70,10 +76,18 @@ export const flush = (state: SqlState): void => {
   const { wal } = state
   if (wal.unflushed.length === 0) return
   wal.flushesAtMs = Infinity
-  for (const { transaction } of wal.unflushed.splice(0)) {
-    if (transaction !== undefined) logTransaction(state, transaction)
-  }
+  for (const { transaction } of wal.unflushed.splice(0)) logFlushed(state, transaction)
 }
+
+/** Counts a record that has reached the disk, and sends it to the replicas. */
+export const logFlushed = (state: SqlState, transaction: Transaction | undefined): void => {
+  if (transaction === undefined) state.wal.flushed++
+  else logTransaction(state, transaction)
+}
+
+/** How many records are on disk. */
+export const flushedOf = ({ options, wal, log }: SqlState): number =>
+  options.replication === 'none' ? wal.flushed : log.length
 
 /** Puts everything on disk, with the true positions of sequences. Each logs its next number again. */
 export const checkpoint = (state: SqlState): void => {
@@ -100,6 +114,8 @@ export const recover = (state: SqlState): void => {
   wal.flushesAtMs = Infinity
   wal.sequences.clear()
   wal.lastTransactionId = undefined
+  wal.recovered = flushedOf(state)
+  wal.received = undefined
   for (const table of tables.values()) if (!isLogged(state, table)) removeAllRows(table)
   const positions = tables.get(SEQUENCES)
   positions?.committed.forEach((position, key) => {

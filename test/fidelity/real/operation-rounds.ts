@@ -9,7 +9,7 @@ export interface RoundsRequest {
   readonly reference: string
   /** The ports of throw-away servers on this machine: each round drops all tables. */
   readonly primary: number
-  readonly standby: number
+  readonly standbys: readonly number[]
   readonly rounds: number
 }
 
@@ -28,14 +28,16 @@ const [JOBS, WORKERS] = [12, 4]
 const FAILURES_MAX = 10
 
 const request = JSON.parse(process.argv[2] ?? '') as RoundsRequest
-const urlOf = (port: number): string => `postgres://postgres@127.0.0.1:${port}/postgres`
+const urlOf = (port = 0): string => `postgres://postgres@127.0.0.1:${port}/postgres`
 Object.assign(process.env, {
   DATABASE_URL: urlOf(request.primary),
-  REPLICA_URL: urlOf(request.standby),
+  REPLICA_URL: urlOf(request.standbys[0]),
+  REPLICA2_URL: urlOf(request.standbys[1]),
 })
 const [file = '', version] = request.reference.split('#')
 const { locksim, setup, job, invariant } = await importOperation(file, version)
-const [primary, standby] = [await connected(request.primary), await connected(request.standby)]
+const primary = await connected(request.primary)
+const standbys = await Promise.all(request.standbys.map((port) => connected(port)))
 
 const valueOf = async (client: pg.Client, sql: string): Promise<string> =>
   String((await client.query({ text: sql, rowMode: 'array' })).rows[0]?.[0])
@@ -44,8 +46,9 @@ const prepare = async (): Promise<void> => {
   await primary.query(`DROP SCHEMA public CASCADE; CREATE SCHEMA public; ${locksim?.tables ?? ''}`)
   await setup?.()
   const flushed = await valueOf(primary, 'SELECT pg_current_wal_flush_lsn()')
-  while ((await valueOf(standby, `SELECT pg_last_wal_replay_lsn() >= '${flushed}'`)) !== 'true')
-    await sleep(1)
+  for (const standby of standbys)
+    while ((await valueOf(standby, `SELECT pg_last_wal_replay_lsn() >= '${flushed}'`)) !== 'true')
+      await sleep(1)
 }
 
 const result: RoundsResult = { rounds: 0, wrong: 0, deadlocks: 0, codes: [] }

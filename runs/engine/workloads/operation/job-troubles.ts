@@ -22,6 +22,8 @@ export interface TroubledRequest {
   readonly forMs: number
   /** Where it stalls; after its snapshot if left out. */
   readonly point?: StallAt
+  /** One of the `parts` of the trouble; all its servers if left out. */
+  readonly only?: readonly string[]
 }
 
 /** The servers that troubles may hit. No fault takes the data that the invariant is about. */
@@ -54,6 +56,8 @@ interface JobTrouble {
   readonly pausesJob?: boolean
   /** Whether it begins after the request, so that the code which follows the reply meets it. */
   readonly followsRequest?: boolean
+  /** Whether it hits several servers at once that can also have it alone. */
+  readonly hasParts?: boolean
   /** None if it cannot happen to these servers. */
   faults(request: TroubledRequest, servers: JobServers): readonly AnyFaultPlan[]
   /** What else its plan needs. */
@@ -112,7 +116,7 @@ const JOB_TROUBLES = {
     faults: (one, { primary }) =>
       stalledAt(one.point ?? { after: 'snapshot' }, aimOf(one, { servers: primary })),
   },
-  lag: { ending: 'race', kind: 'lag', faults: lagAt },
+  lag: { ending: 'race', kind: 'lag', hasParts: true, faults: lagAt },
   crash: {
     ending: 'interrupted',
     kind: 'crash',
@@ -136,6 +140,7 @@ const JOB_TROUBLES = {
     kind: 'crash',
     under: 'server-crash',
     pausesJob: true,
+    hasParts: true,
     faults: (one, { durable }) => AIMED.restart(aimOf(one, { servers: durable, forMs: 1 })),
   },
   'restart-after': {
@@ -183,7 +188,7 @@ const JOB_TROUBLES = {
     under: 'partition',
     faults: (one) => AIMED.cutOff(aimOf(one)),
   },
-  'long-lag': { ending: 'late', kind: 'lag', faults: lagAt },
+  'long-lag': { ending: 'late', kind: 'lag', hasParts: true, faults: lagAt },
   'empty-restart': {
     ending: 'forgets',
     kind: 'crash',
@@ -219,6 +224,7 @@ const JOB_TROUBLES = {
     kind: 'clock',
     under: 'clock-jump',
     pausesJob: true,
+    hasParts: true,
     faults: (one, { withClocks, jumpMs }) =>
       AIMED.clockJump(aimOf(one, { servers: withClocks, forMs: jumpMs })),
   },
@@ -264,7 +270,18 @@ export type TroublePlan = Pick<ScenarioPlan, 'servers' | 'services'> & {
 /** A trouble that can happen to an operation. */
 export interface PossibleTrouble extends Omit<JobTrouble, 'faults' | 'setting'> {
   readonly name: JobTroubleName
+  /** The servers that it can also hit without the others: each SQL server, and those of Redis together. */
+  readonly parts: readonly (readonly string[])[]
   at(request: TroubledRequest): TroublePlan
+}
+
+const nodeOf = (fault: AnyFaultPlan): string => ('node' in fault ? fault.node : '')
+
+const partsOf = (nodes: readonly string[]): PossibleTrouble['parts'] => {
+  const redis = nodes.filter((node) => node.startsWith('redis'))
+  const others = nodes.filter((node) => !redis.includes(node)).map((node) => [node])
+  const parts = redis.length > 0 ? [redis, ...others] : others
+  return parts.length > 1 ? parts : []
 }
 
 /** The troubles that can happen to an operation, the mildest first. */
@@ -282,9 +299,12 @@ export const troublesOf = (
       ...trouble.setting?.(servers),
       faults: [
         ...(pausesJob ? [(followsRequest ? pauseAfter : pauseAt)(request)] : []),
-        ...trouble.faults(request, servers),
+        ...trouble
+          .faults(request, servers)
+          .filter((one) => request.only?.includes(nodeOf(one)) ?? true),
       ],
     })
-    return { ...trouble, name: name as JobTroubleName, at }
+    const parts = trouble.hasParts ? partsOf(sample.map(nodeOf)) : []
+    return { ...trouble, name: name as JobTroubleName, parts, at }
   })
 }

@@ -6,6 +6,7 @@ import { inSeconds } from '../../../engine/plan/fault-words.ts'
 import { briefRequest, inJobTerms, receiverOf, senderOf } from '../../../engine/plan/job-words.ts'
 import { INVARIANT_NODE } from '../../../engine/plan/lock-setup.ts'
 import { nodesText } from '../../../engine/requests/nodes-text.ts'
+import { sharedTimeIn } from '../../../engine/requests/shared-time.ts'
 import type { Row } from '../rows.ts'
 import { PROMPT_MS } from '../sentences.ts'
 import { does, states } from '../wording.ts'
@@ -116,6 +117,21 @@ export const jobRowsOf = (
   )
   const { ranks, distanceOf } = rankSteps(steps, troubled)
 
+  const shared = sharedTimeIn(events)
+  const sharing = steps.filter(({ asked }) =>
+    [shared?.first.asked, shared?.second.asked].includes(asked),
+  )
+  for (const step of sharing) ranks.set(step, RANK.cause)
+  const sharedRowsAfter = ({ asked }: Step): readonly Said[] => {
+    if (asked !== shared?.second.asked) return []
+    const { first, unit, use, column = 'the version' } = shared
+    const other =
+      first.asked.hold === asked.hold ? 'its last one' : `that of ${nameOf(first.asked.hold)}`
+    const result = use === 'key' ? 'both have the same key' : `${column} is the same for both`
+    const text = `this write shares a ${unit} with ${other}, so ${result}`
+    return [{ ...states('', text), rank: RANK.fault }]
+  }
+
   const ofStep = (step: Step): Said => {
     const { asked, text, result, effect, times, untilMs } = step
     const [verb, remark] = stalled.includes(step) ? ['finishes', 'stalled'] : ['sends', step.remark]
@@ -215,17 +231,19 @@ export const jobRowsOf = (
       const said = step ? ofStep(step) : row ? ofFault(row, event, index) : ofFact(event)
       const board = { nodes: [], granted: [], decided: [] }
       const cycle = step ? deadlockRowsOf(step, steps, nameOf) : []
-      return [...cycle, ...(said ? [said] : [])].map((one: Said) => ({
-        atMs,
-        kind,
-        client,
-        tone: 'plain',
-        times: 1,
-        untilMs: atMs,
-        events: [index],
-        board,
-        ...one,
-      }))
+      return [...cycle, ...(said ? [said] : []), ...(step ? sharedRowsAfter(step) : [])].map(
+        (one: Said) => ({
+          atMs,
+          kind,
+          client,
+          tone: 'plain',
+          times: 1,
+          untilMs: atMs,
+          events: [index],
+          board,
+          ...one,
+        }),
+      )
     }),
   )
 }

@@ -34,6 +34,7 @@ export interface Step {
 type Group = [JobRequest, ...JobRequest[]]
 
 const eventOf = ({ answered, sent }: JobRequest) => (answered ?? sent) as TraceEvent
+const isReplica = (node: string): boolean => /^database-[2-9]/.test(node)
 const isMulti = ({ asked }: JobRequest): boolean => asked.text === 'MULTI'
 
 const belongsTo = (group: Group, next: JobRequest): boolean => {
@@ -160,6 +161,7 @@ export const stepsOf = (events: readonly TraceEvent[]): readonly Step[] => {
     ),
   )
   const hasSeveral = requests.some(({ asked }) => asked.to === 'redis-2')
+  const replicas = new Set(requests.map(({ asked }) => asked.to).filter(isReplica))
   const stepOf = (group: Group): Step => {
     const [first] = group
     const { asked } = first
@@ -180,7 +182,9 @@ export const stepsOf = (events: readonly TraceEvent[]): readonly Step[] => {
       event,
       text,
       result,
-      remark: remarkOn(last) || (/^database-[2-9]/.test(asked.to) ? 'replica' : ''),
+      remark:
+        remarkOn(last) ||
+        (isReplica(asked.to) ? `replica${replicas.size > 1 ? ` ${asked.to}` : ''}` : ''),
       touches,
       where: (/^insert/i.test(text) ? INSERTED_ID : WANTED_ID).exec(text)?.slice(1) ?? [],
       effect: isOfLock ? (change ?? 'idle') : effectOnData(text, result),

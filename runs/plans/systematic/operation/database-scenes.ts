@@ -1,32 +1,26 @@
 /** The scenes in which PostgreSQL itself is late: a statement stalls, or a replica lags. */
 
 import type { Operation } from '#algorithms'
-import type { AnyFaultPlan } from '#sim'
-import { shapeOfText } from '../../../engine/requests/job-requests.ts'
+import { onlyReads, shapeOfText } from '../../../engine/requests/job-requests.ts'
 import { stallsIn } from '../../../engine/workloads/aimed-faults.ts'
 import type { StallAt } from '../../../engine/workloads/aimed-faults.ts'
 import type { PossibleTrouble } from '../../../engine/workloads/operation/job-troubles.ts'
-import { roundedUp, timesOf } from '../../../engine/workloads/operation/operation-times.ts'
+import {
+  briefWaitsOf,
+  longMsOf,
+  roundedUp,
+  timesOf,
+} from '../../../engine/workloads/operation/operation-times.ts'
 import { FIRST } from '../scene.ts'
-import { jobScene, overtakingAt, stepsOfJob } from './job-scenes.ts'
+import {
+  BUSY_CLIENTS,
+  BUSY_ROUNDS,
+  busyScene,
+  jobScene,
+  overtakingAt,
+  stepsOfJob,
+} from './job-scenes.ts'
 import type { JobScenes, JobStep } from './job-scenes.ts'
-
-/** Jobs may differ by their numbers, so several meet each other. */
-const [BUSY_CLIENTS, BUSY_ROUNDS] = [4, 3]
-
-/** Each client does one job after the other, and begins so much later than the one before. */
-const busyScene = (apartMs: number, faults: AnyFaultPlan[]) => {
-  const scripts = Array.from({ length: BUSY_CLIENTS }, (_, index) =>
-    Array.from({ length: BUSY_ROUNDS }, (_job, round) =>
-      round === 0 ? { atMs: Math.ceil(index * apartMs) } : {},
-    ),
-  )
-  return {
-    ...jobScene(1, [], { faults }),
-    clients: BUSY_CLIENTS,
-    workload: { scripts, thinkMs: 0 },
-  }
-}
 
 const firstOfEachShape = (steps: readonly JobStep[]): readonly JobStep[] =>
   steps.filter(
@@ -102,7 +96,23 @@ export function* stallScenes(
   if (node !== undefined) yield* underLoad(operation, node)
 }
 
-/** The replicas lack what one job writes: for that job, for the next ones, and for rivals. */
+const sends = ({ observed }: Operation, pattern: RegExp): boolean =>
+  observed.jobs.some(({ requests }) => requests.some(({ text }) => pattern.test(text)))
+
+/** Each form of a lag at a request: of all replicas, and of each alone. Only code that asks can tell whether they still receive. */
+const lagsAt = (operation: Operation, trouble: PossibleTrouble, step: JobStep, forMs: number) => {
+  const request = { ...step, client: FIRST, forMs }
+  const all = trouble.at(request)
+  return [
+    all,
+    ...trouble.parts.map((only) => trouble.at({ ...request, only })),
+    ...(sends(operation, /receive_lsn/i)
+      ? [{ faults: all.faults.map((one) => ({ ...one, receives: true })) }]
+      : []),
+  ]
+}
+
+/** Replicas lack what one job writes: for that job, for the next ones, and for rivals. Then they lack only its later writes. */
 export function* lagScenes(
   operation: Operation,
   steps: readonly JobStep[],
@@ -110,13 +120,25 @@ export function* lagScenes(
   forMs: number,
 ): JobScenes {
   const firsts = steps.filter((step, index) => step.job !== steps[index - 1]?.job)
+  if (trouble.ending === 'late' && sends(operation, /pg_last_wal_/i)) {
+    // A job that waits for a replica polls all the time, so one of them meets a lag that outlasts its timeout.
+    const lagMs = longMsOf(operation, Math.max(...briefWaitsOf(operation)))
+    for (const step of firsts)
+      yield jobScene(step.job.n, [], trouble.at({ ...step, client: FIRST, forMs: lagMs }))
+    return
+  }
   for (const lagMs of new Set([forMs, Math.max(forMs, timesOf(operation).raceMs)])) {
     for (const step of firsts) {
       const { n, beganMs } = step.job
-      const lagging = trouble.at({ ...step, client: FIRST, forMs: lagMs })
-      yield jobScene(n, [overtakingAt(operation, step, lagMs)], lagging)
-      yield jobScene(n, [beganMs, beganMs], lagging)
-      yield jobScene(n + BUSY_ROUNDS, [], lagging)
+      for (const lagging of lagsAt(operation, trouble, step, lagMs)) {
+        yield jobScene(n, [overtakingAt(operation, step, lagMs)], lagging)
+        yield jobScene(n, [beganMs, beganMs], lagging)
+        yield jobScene(n + BUSY_ROUNDS, [], lagging)
+      }
     }
   }
+  const writes = firstOfEachShape(steps).filter((step) => !onlyReads(step))
+  for (const step of writes.filter(({ job }, index) => job === writes[index - 1]?.job))
+    for (const lagging of trouble.ending === 'race' ? lagsAt(operation, trouble, step, forMs) : [])
+      yield jobScene(step.job.n, [], lagging)
 }

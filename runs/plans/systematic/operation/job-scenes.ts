@@ -19,7 +19,7 @@ import { slowCommits } from '../../../engine/workloads/aimed-faults.ts'
 
 /** Scenes, each of which is answered with a function for its jobs. `onlyProgress`: it lasts longer than the invariant may allow. */
 export type JobScenes = Generator<
-  ScenarioPlan & { readonly onlyProgress?: true },
+  ScenarioPlan & { readonly onlyProgress?: true; readonly seed?: number },
   void,
   () => readonly JobOfRun[]
 >
@@ -65,6 +65,23 @@ export const jobScene = (
     // So a pipeline arrives as a whole, before the loss of its first reply breaks the connection.
     network: STEADY_NETWORK,
   }
+}
+
+/** Jobs may differ by their numbers, so several meet each other. */
+export const [BUSY_CLIENTS, BUSY_ROUNDS] = [4, 3]
+
+/** Each client does one job after the other, and begins so much later than the one before. */
+export const busyScene = (
+  apartMs: number,
+  faults: TroublePlan['faults'] = [],
+  clients = BUSY_CLIENTS,
+): ScenarioPlan => {
+  const scripts = Array.from({ length: clients }, (_, index) =>
+    Array.from({ length: BUSY_ROUNDS }, (_job, round) =>
+      round === 0 ? { atMs: Math.ceil(index * apartMs) } : {},
+    ),
+  )
+  return { ...jobScene(1, [], { faults }), clients, workload: { scripts, thinkMs: 0 } }
 }
 
 /** When a rival must begin to be done before a job goes on that is held up at this step. */

@@ -18,6 +18,7 @@ import {
 } from '../../../engine/workloads/operation/operation-times.ts'
 import { FIRST, SECOND } from '../scene.ts'
 import { lagScenes, stallScenes } from './database-scenes.ts'
+import { fastScenes } from './fast-scenes.ts'
 import { interruptedScenes } from './interrupted-jobs.ts'
 import { jobScene, laterStepsOf, overtakingAt, slowCommitsOf, withFaults } from './job-scenes.ts'
 import type { JobScenes, JobStep } from './job-scenes.ts'
@@ -29,6 +30,8 @@ const CROWD = 12
 const PAIRS_MAX = 300
 /** A lock that a server has lost opens mostly the same orders as one that has expired. */
 const SERVER_PAIRS_MAX = 50
+/** At so many requests, a trouble of several servers also hits each alone. */
+const PART_STEPS_MAX = 3
 /** For so long a rival may poll, or watch the lock, before the first job goes on. */
 const PATIENCE_MS = 15_000
 
@@ -61,6 +64,7 @@ export class JobSweep {
     if (ending === 'race') yield* this.withoutFaults()
     for (const trouble of this.troubles)
       if (trouble.ending === ending) yield* this.scenesOf(trouble)
+    if (ending === 'race') yield* fastScenes(this.operation)
   }
 
   /** What it would have taken too long to try, in words. */
@@ -89,6 +93,17 @@ export class JobSweep {
     else if (ending === 'late')
       yield* this.heldUp(trouble, longMsOf(operation, Math.max(...briefWaitsOf(operation))))
     else yield* interruptedScenes(operation, this.steps, trouble, this.slowCommits)
+    if (trouble.kind !== 'lag') yield* this.inParts(trouble, forMs)
+  }
+
+  /** One server has the trouble, and the others go on as usual. */
+  private *inParts(trouble: PossibleTrouble, forMs: number): JobScenes {
+    const later = this.steps.filter(({ nth, job }) => nth !== job.requests[0]?.nth)
+    for (const step of evenlyOf(later, PART_STEPS_MAX, (one) => !onlyReads(one))) {
+      const rivalsMs = [this.rivalAt(step, trouble, forMs)]
+      for (const only of trouble.parts)
+        yield jobScene(step.job.n, rivalsMs, trouble.at({ ...step, client: FIRST, forMs, only }))
+    }
   }
 
   private sceneAt(

@@ -1,7 +1,7 @@
 /** For each piece of advice on operations: code that gets it in a run, and the same code after following it. */
 
 import type { AnyFaultPlan } from '#sim'
-import { jobScene } from '../../../../runs/plans/systematic/operation/job-scenes.ts'
+import { busyScene, jobScene } from '../../../../runs/plans/systematic/operation/job-scenes.ts'
 import type { ScenarioPlan } from '../../../../runs/engine/plan/plan.ts'
 import type { JOB_REPAIRS } from '../../../../runs/real-code/adapter/operation/advice/job-repairs.ts'
 import { pauseAt } from '../../../../runs/engine/workloads/operation/job-troubles.ts'
@@ -37,6 +37,8 @@ const stallAt = (nth: number, after: 'snapshot' | 'lock', rivalsMs = [50]) =>
   scene(rivalsMs, { kind: 'stall', node: 'database', from: client, at: at(nth), after, byMs: 200 })
 const crashAt = (nth: number, ...rivalsMs: number[]) =>
   scene(rivalsMs, { kind: 'crash', node: client, at: at(nth) })
+const lagOf = (node: string) => scene([], { kind: 'lag', node, at: at(1), forMs: 200 })
+const FAST = { ...busyScene(0, [], 2), network: { latencyMs: { minMs: 0.125, maxMs: 0.125 } } }
 const lostAt = (nth: number, from: string, to = client) =>
   scene([], { kind: 'message', action: 'lose', from, to, at: at(nth) })
 
@@ -104,6 +106,19 @@ export const CASES: Readonly<
     scene: scene([50], { kind: 'lag', node: 'database-2', at: at(1), forMs: 200 }),
     says: 'reads accounts from a replica',
   },
+  waitForReplay: {
+    before: 'postgres/lag#tooEarly',
+    after: 'postgres/lag#caughtUp',
+    scene: lagOf('database-2'),
+    says: 'gets the LSN before INSERT INTO orders is committed',
+  },
+  countVersions: {
+    ...inPostgres('times#millis'),
+    scene: FAST,
+    says: 'to pages shared a millisecond, so stamp did not change',
+  },
+  randomKey: { ...inPostgres('times#key'), scene: TOGETHER, says: 'the same millisecond' },
+  markRows: { ...inPostgres('times#cursor'), scene: FAST, says: 'to events shared a millisecond' },
   createRowFirst: {
     ...inPostgres('statements#missingRow'),
     scene: TOGETHER,
@@ -270,6 +285,16 @@ export const LOOKALIKES: Readonly<Record<string, AdvisedRun>> = {
     before: 'postgres/public/queue-steps',
     scene: stallAt(1, 'snapshot', [50, 100]),
     says: 'pg_advisory_xact_lock',
+  },
+  'a later LSN to a job that waits for another replica than it reads': {
+    before: 'postgres/lag#wrongReplica',
+    scene: lagOf('database-3'),
+    says: 'waits for database-2, but reads orders from database-3',
+  },
+  'a later LSN to a job that waits only until its commit is received': {
+    before: 'postgres/lag#onlyReceived',
+    scene: scene([], { kind: 'lag', node: 'database-2', at: at(1), forMs: 200, receives: true }),
+    says: 'wait for pg_last_wal_replay_lsn()',
   },
   'a unique index for periods that overlap': {
     before: 'advice/locks#booksPeriod',

@@ -67,6 +67,11 @@ it('the story shows where a statement stalls, and when it goes on', async () => 
   )
 })
 
+it('the story says which two writes shared a millisecond', async () => {
+  const { result, events } = await played('times#millis', CASES.countVersions.scene as never)
+  expect(formatRun(result, { events })).toMatch(/UPDATE[^]*this write shares a millisecond with/)
+})
+
 describe('a deadlock', () => {
   it('has both statements and their rows in the proof and in the story', async () => {
     const { result, events } = await played('deadlocks#keyOrder')

@@ -1,11 +1,9 @@
 /** What each request of a run did to a table, a key or a host. */
 
-import type { HostRequest, TraceEvent } from '#sim'
+import type { TraceEvent } from '#sim'
 import { jobRequestsIn, shapeOfText } from '../../../../engine/requests/job-requests.ts'
-import type { JobRequest } from '../../../../engine/requests/job-requests.ts'
-import { redisMeaning, sqlMeaning } from '../../../../engine/requests/request-meaning.ts'
+import { meaningOf } from '../../../../engine/requests/request-meaning.ts'
 import type { RequestMeaning } from '../../../../engine/requests/request-meaning.ts'
-import { isSqlQuery, sqlText } from '../../../../engine/requests/sql-text.ts'
 
 export interface Access extends RequestMeaning {
   readonly hold: string
@@ -24,23 +22,6 @@ export interface Access extends RequestMeaning {
   readonly hasWritten: boolean
   /** Whether its job has not learned the result. */
   readonly isReplyLost: boolean
-}
-
-const httpMeaning = (body: HostRequest, reply?: { status: number }): RequestMeaning => ({
-  store: 'http',
-  verb: body.what.replace(/ .*/, ''),
-  targets: [body.host],
-  text: body.what.replace(' ', ` ${body.host}`),
-  isWrite: body.writes,
-  result: reply !== undefined && reply.status < 400 ? 'done' : 'error',
-  ...body.payload,
-})
-
-const meaningOf = ({ asked: { text }, sent, answered }: JobRequest): RequestMeaning => {
-  const body = sent?.body as object
-  const { value } = (answered?.body ?? {}) as { readonly value?: never }
-  if (isSqlQuery(body)) return sqlMeaning(sqlText(body), value)
-  return 'host' in body ? httpMeaning(body as HostRequest, value) : redisMeaning(text, body, value)
 }
 
 /** A job that begins another transaction has given up the last one, or uses two connections. Its end is then unknown. */

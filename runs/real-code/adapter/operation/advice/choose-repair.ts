@@ -7,7 +7,13 @@ import { failedJobsOf } from './failed-jobs.ts'
 import type { FailedJobs, Finder } from './failed-jobs.ts'
 import { GENERAL_REPAIRS, JOB_REPAIRS } from './job-repairs.ts'
 import { lockedNothing, misusedLock } from './misused-locks.ts'
-import { lostMicroseconds, oldSnapshot, staleReplica } from './old-values.ts'
+import {
+  lostMicroseconds,
+  oldSnapshot,
+  sameTime,
+  sameTimeInData,
+  staleReplica,
+} from './old-values.ts'
 import { STUCK } from './stuck-jobs.ts'
 import { overlapAtHost, overtakenWrite, unguardedWrite } from './unguarded-writes.ts'
 import {
@@ -31,6 +37,7 @@ function* noOverlap({ jobs, ending }: FailedJobs) {
 const WRONG_DATA: readonly Finder[] = [
   lostMicroseconds,
   staleReplica,
+  sameTimeInData,
   noOverlap,
   unawaited,
   abortedByDeadlock,
@@ -45,6 +52,7 @@ const WRONG_DATA: readonly Finder[] = [
   unguardedWrite,
   halfDone,
   overlapAtHost,
+  sameTime,
 ]
 
 export const chooseJobRepair = (failure: OperationFailure): Repair => {

@@ -4,6 +4,8 @@ import type { OperationFailure } from '#algorithms'
 import type { FactOf, TraceEvent } from '#sim'
 import type { Repair } from '../../../../engine/endings/endings.ts'
 import { INVARIANT_NODE } from '../../../../engine/plan/lock-setup.ts'
+import { sharedTimeIn } from '../../../../engine/requests/shared-time.ts'
+import type { SharedTime } from '../../../../engine/requests/shared-time.ts'
 import { accessesIn } from './accesses.ts'
 import type { Access } from './accesses.ts'
 import { locksIn } from './held-locks.ts'
@@ -30,6 +32,7 @@ export interface FailedJobs {
     readonly fromMs: number
     readonly toMs: number
   }[]
+  readonly sharedTime: SharedTime | undefined
   /** When locksim ended the clients. */
   readonly overMs: number
   /** Whether the invariant has read the table, the key or the host of a request. */
@@ -90,6 +93,7 @@ export const failedJobsOf = ({ ending, events, calmEvents }: OperationFailure): 
     jobs: tracedJobs(events, accesses),
     calm: tracedJobs(calmEvents),
     lags: lagsIn(events),
+    sharedTime: sharedTimeIn(events),
     overMs: events.find(({ kind }) => kind === 'jobs-over')?.atMs ?? 0,
     isChecked: (access) => checks.some((one) => touches(one, access)),
   }

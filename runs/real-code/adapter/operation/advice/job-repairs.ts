@@ -180,7 +180,24 @@ export const JOB_REPAIRS = {
   readPrimary: (table: string) =>
     tested(
       'read from the primary',
-      `the job reads ${table} from a replica that lacks an earlier commit: read from the primary whatever the job relies on`,
+      `the job reads ${table} from a replica that lacks a commit: read from the primary, or get its pg_current_wal_lsn() and wait for pg_last_wal_replay_lsn() to reach it`,
+    ),
+  waitForReplay: (mistake: string, instead: string) =>
+    tested('wait for the commit', `the job ${mistake}: ${instead}`),
+  countVersions: (target: string, unit: string, column: string) =>
+    tested(
+      'a counter as the version',
+      `two writes to ${target} shared a ${unit}, so ${column} did not change: use a counter as the version, and raise it with each write`,
+    ),
+  randomKey: () =>
+    tested(
+      'a key without the time',
+      'two writes made their keys from the same millisecond, so they got the same key: make it from the id of the work, or from randomUUID()',
+    ),
+  markRows: (table: string, unit: string, column: string) =>
+    tested(
+      'mark the rows',
+      `two writes to ${table} shared a ${unit}, so a cursor on ${column} skips the second: mark each row as done, and read those without the mark`,
     ),
   compareExactly: (statement: string, column: string) =>
     tested(

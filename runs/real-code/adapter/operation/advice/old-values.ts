@@ -64,10 +64,42 @@ export function* oldSnapshot({ jobs, ending, isChecked }: FailedJobs) {
   }
 }
 
+/** Why a job's wait for a position in the log has not kept it from this read, and what to do instead. */
+const wrongWaitOf = (
+  { requests }: TracedJob,
+  read: Access,
+  missed: Access,
+): readonly [mistake: string, instead: string] | undefined => {
+  const before = requests.filter(({ doneMs }) => doneMs <= read.askedMs)
+  const waits = before.filter(({ text }) => /pg_last_wal_/i.test(text))
+  const here = waits.filter(({ server }) => server === read.server)
+  const position = before.findLast(({ text }) => /pg_current_wal_/i.test(text))
+  if (waits.length === 0 || position === undefined) return undefined
+  if (here.length === 0)
+    return [
+      `waits for ${waits.at(-1)?.server}, but reads ${missed.target} from ${read.server}, which lags`,
+      'wait and read on the same connection',
+    ]
+  if (missed.hold === read.hold && position.askedMs < missed.endedMs)
+    return [
+      `gets the LSN before ${missed.name} is committed, so its wait ends too early`,
+      'get pg_current_wal_lsn() in a statement of its own after the commit',
+    ]
+  if (here.every(({ text }) => !/replay_lsn/i.test(text)))
+    return [
+      'waits until the replica has received its commit, which is not yet visible then',
+      'wait for pg_last_wal_replay_lsn()',
+    ]
+  return [
+    `asks for the replica's LSN, but reads ${missed.target} before that has the commit`,
+    'compare both as pg_lsn, and read from the primary if the wait ends early',
+  ]
+}
+
 /** A replica has answered while it lacked a commit. */
 export function* staleReplica({ jobs, lags }: FailedJobs) {
   const writes = jobs.flatMap((job) => job.writes)
-  for (const read of jobs.flatMap(({ data }) => data)) {
+  for (const [job, read] of jobs.flatMap((one) => one.data.map((each) => [one, each] as const))) {
     const lag = lags.find(
       ({ node, fromMs, toMs }) =>
         node === read.server && fromMs <= read.doneMs && read.doneMs <= toMs,
@@ -77,8 +109,28 @@ export function* staleReplica({ jobs, lags }: FailedJobs) {
       writes.find(
         (one) => touches(read, one) && lag.fromMs <= one.endedMs && one.endedMs <= read.doneMs,
       )
-    if (missed) yield JOB_REPAIRS.readPrimary(missed.target)
+    if (!missed) continue
+    const mistake = wrongWaitOf(job, read, missed)
+    yield mistake ? JOB_REPAIRS.waitForReplay(...mistake) : JOB_REPAIRS.readPrimary(missed.target)
   }
+}
+
+/** A job may have handled a key that was taken, so that comes last unless the invariant reads it. */
+export function* sameTimeInData(failed: FailedJobs) {
+  const { sharedTime, jobs, isChecked } = failed
+  const isRead = jobs.some(({ data }) =>
+    data.some((one) => one.target === sharedTime?.target && isChecked(one)),
+  )
+  if (sharedTime?.use !== 'key' || isRead) yield* sameTime(failed)
+}
+
+/** Two writes have got the same time. */
+export function* sameTime({ sharedTime }: FailedJobs) {
+  if (sharedTime === undefined) return
+  const { use, unit, target, column } = sharedTime
+  if (use === 'key') yield JOB_REPAIRS.randomKey()
+  else if (use === 'cursor') yield JOB_REPAIRS.markRows(target, unit, column ?? '')
+  else yield JOB_REPAIRS.countVersions(target, unit, column ?? 'its time')
 }
 
 /** A column that must equal a time in whole ms; and the seconds of that time, which no time zone changes. */

@@ -8,6 +8,7 @@ import { CITEXT_FUNCTIONS } from './citext.ts'
 import { COMPARISONS } from './comparisons.ts'
 import { JSON_BUILDERS } from './json-building.ts'
 import { JSON_FUNCTIONS } from './json.ts'
+import { LOG_POSITION_FUNCTIONS } from './log-positions.ts'
 import { NUMBER_FUNCTIONS } from './numbers.ts'
 import { PATTERN_FUNCTIONS } from './patterns.ts'
 import { PERIOD_FUNCTIONS } from './periods.ts'
@@ -34,6 +35,7 @@ const GROUPS: readonly Functions[] = [
   JSON_FUNCTIONS,
   JSON_BUILDERS,
   UUID_FUNCTIONS,
+  LOG_POSITION_FUNCTIONS,
   SERVER_FUNCTIONS,
 ]
 

@@ -136,6 +136,16 @@ const tidIn = (text: string): string | undefined => {
   return text.includes(',') ? unmodelled(`a tid in the form '${text}'`) : undefined
 }
 
+const lsnIn = (text: string): Value | undefined => {
+  const [, high, low = ''] = /^([\da-f]{1,8})\/([\da-f]{1,8})$/i.exec(text) ?? []
+  return high === undefined ? undefined : storedWhole(BigInt(`0x${high}${low.padStart(8, '0')}`))
+}
+
+const lsnText = (lsn: Value): string =>
+  [BigInt(lsn) >> 32n, BigInt.asUintN(32, BigInt(lsn))]
+    .map((half) => half.toString(16).toUpperCase())
+    .join('/')
+
 /** For a type whose values are compared by something else than what is stored. */
 const comparedBy = (key: (value: string) => Value) => ({
   key,
@@ -174,6 +184,11 @@ export const BUILT_IN_TYPES = {
   tid: defineType([27, 1010, 'tid'], 'other', {
     read: tidIn,
     compare: (left: string, right: string) => compareLists(placeOf(left), placeOf(right), inOrder),
+  }),
+  pg_lsn: defineType([3220, 3221, 'pg_lsn'], 'other', {
+    read: lsnIn,
+    write: lsnText,
+    compare: compareWholes,
   }),
   text: defineType([25, 1009, 'text'], 'text'),
   varchar: defineType([1043, 1015, 'character varying'], 'text'),
