@@ -1,4 +1,4 @@
-/** The move that pauses a client of a scheduler until the next due time. */
+/** The moves that pause a client of a scheduler until the next due time. */
 
 import { expect, it } from 'vitest'
 import { Runner } from '../../runs/engine/runner/runner.ts'
@@ -10,7 +10,7 @@ const endingsOf = async (name: string) =>
     ({ ending }) => ending,
   )
 
-it.each(['anyOtherMinute', 'deletesLastKey'])(
+it.each(['anyOtherMinute', 'deletesLastKey', 'roundsUp', 'checksWindow'])(
   '%s runs twice although no grant has expired, which is a defect',
   async (name) => {
     expect(await endingsOf(`cron-late.sim.mjs#${name}`)).toContain('runs-twice')
@@ -20,8 +20,13 @@ it.each(['anyOtherMinute', 'deletesLastKey'])(
 it.each([
   'cron-late.sim.mjs#laterMinute',
   'cron-late.sim.mjs#keepsLastKey',
+  'cron-late.sim.mjs#claimsDueTime',
   'cron-pg.sim.mjs#lastMinute',
   'schedulers.mjs#keeps',
 ])('%s does not get that defect', async (name) => {
   expect(await endingsOf(name)).not.toContain('runs-twice')
+})
+
+it('a scheduler that polls is not accused because the name of its key changes', async () => {
+  expect(await endingsOf('cron-late.sim.mjs#everyFifthTick')).toEqual([])
 })

@@ -1,6 +1,7 @@
 /** The search of a scheduler. Each job of a script is one due time, and the edges of a period are sites. */
 
 import type { AnyAlgorithm, Due } from '#algorithms'
+import type { Moment } from '#sim'
 import { PERIODS_TO_RECOVER } from '../../../engine/workloads/scheduler/due-failures.ts'
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
 import { given } from '../../../engine/plan/defaults.ts'
@@ -18,9 +19,13 @@ import {
   WORK_PERIODS_MAX,
 } from '../../../engine/workloads/scheduler/due-plans.ts'
 import type { ClassOverrides } from '../../scenarios/index.ts'
-import { endWorkAt, inject, moveOf } from '../moves/move.ts'
+import { endWorkAt, firstLevelMove, inject, moveOf } from '../moves/move.ts'
+import { UNSENT } from '../moves/request-aims.ts'
 import { declaredTimes, faultsEndMs, planScene } from '../scene.ts'
 import type { Scene } from '../scene.ts'
+import { firstOfEach } from '../search/first-level.ts'
+import { repliesOf } from '../search/sites.ts'
+import type { RequestSite, Sites } from '../search/sites.ts'
 import type { WorkloadSearch } from './root.ts'
 
 /** A fault excuses the misses of some periods. Damage that lasts shows after them. */
@@ -64,6 +69,25 @@ const planWithDue = (lock: AnyAlgorithm, scene: Scene, due: Due, options: ClassO
 const latestMsOf = ({ everyMs }: Due): number =>
   Math.floor(Math.min(USUAL_LATE_MS / 2, LATE_PERIODS_MAX * everyMs))
 
+/** A pause at this moment falls between reading the clock and sending the request. */
+const stepOf = ({ attempt, sent }: RequestSite): Moment => ({
+  node: attempt.client,
+  step: sent[0].step ?? 1,
+})
+
+/** A client that goes on asking repeats a request when the work is done. These are the last repetitions in its period, one for each reply. */
+const lastTicksOf = (site: RequestSite, { requests }: Sites, edgeMs: number) => {
+  const repeated = requests.filter(
+    ({ attempt, kind, atMs }) =>
+      attempt.who === site.attempt.who &&
+      attempt !== site.attempt &&
+      kind === site.kind &&
+      site.atMs < atMs &&
+      atMs < edgeMs - RACE_MS,
+  )
+  return firstOfEach(repeated.toReversed(), repliesOf)
+}
+
 export const schedulerSearch = (
   usual: LockSetup,
   measured: MeasuredLock,
@@ -89,6 +113,7 @@ export const schedulerSearch = (
     'restart',
     'refused',
     'over-edge',
+    'late-tick',
   ]
   const refused = { scripts: [brief, [{ atMs: atMs + OTHERS_LATE_MS }]] }
   const close = { scripts: [brief, [{ atMs: atMs + RACE_MS / 4 }]] }
@@ -146,18 +171,32 @@ export const schedulerSearch = (
         first: { acquire: ['race'] },
       },
     ],
-    /** The client resumes in the next period: before another one asks, and after that one has done the work. */
-    *atRequest(site) {
-      const { client } = site.attempt
-      // By its step, so that the pause falls between reading the clock and sending the request.
-      const before = { node: client, step: site.sent[0].step ?? 1 }
-      for (const [place, afterMs] of [1, 2 * latestMsOf(due)].entries()) {
-        const forMs = Math.ceil(edgeAfter(site.atMs) + afterMs - site.atMs)
-        for (const [index, at] of [before, site.atMs + 1].entries()) {
-          const pause = inject(AIMED.pause({ client, servers: [], at, forMs }))
-          yield { ...moveOf('over-edge', 1 + 2 * index, pause), variant: 2 * place + index }
+    *atRequest(site, { sites }) {
+      const { attempt, previous } = site
+      const edgeMs = edgeAfter(site.atMs)
+      const pause = (at: Moment, fromMs: number, afterEdgeMs: number) => {
+        const forMs = Math.max(1, Math.ceil(edgeMs + afterEdgeMs - fromMs))
+        return inject(AIMED.pause({ client: attempt.client, servers: [], at, forMs }))
+      }
+      // The client resumes in the next period: before another one asks, and after that one has done the work.
+      const [early, late] = [1, 2 * latestMsOf(due)]
+      for (const [place, afterMs] of [early, late].entries()) {
+        for (const [index, at] of [stepOf(site), site.atMs + 1].entries()) {
+          const move = moveOf('over-edge', 1 + 2 * index, pause(at, site.atMs, afterMs))
+          yield { ...move, variant: 2 * place + index }
         }
       }
+      if (site.phase !== 'acquire') return
+      const tickMs = Math.max(0, attempt.askedMs + UNSENT)
+      const pauses = [
+        ...(previous === undefined ? [pause(tickMs, tickMs, -RACE_MS)] : []),
+        ...lastTicksOf(site, sites, edgeMs).flatMap((tick) => [
+          pause(stepOf(tick), tick.atMs, late),
+          ...[-RACE_MS, early, late].map((afterMs) => pause(tick.atMs + 1, tick.atMs, afterMs)),
+        ]),
+      ]
+      for (const [variant, edit] of pauses.entries())
+        yield { ...firstLevelMove('late-tick', undefined, edit), variant }
     },
     /** The work ends just before the next due time, or just after it. That due time may be skipped. */
     *atHold(hold) {

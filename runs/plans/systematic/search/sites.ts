@@ -113,7 +113,7 @@ export const sitesOf = (run: TracedRun, scene: Scene, turnAt?: (ms: number) => n
 }
 
 /** Sorted, because servers in the same state are alike. */
-const repliesOf = (site: RequestSite | undefined): string =>
+export const repliesOf = (site: RequestSite | undefined): string =>
   (site?.sent ?? [])
     .map((one) => (isUnanswered(one) ? '-' : (one.reply?.replaceAll(VALUES, '?') ?? '')))
     .sort()
