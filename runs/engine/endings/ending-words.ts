@@ -43,6 +43,7 @@ const WORDS: Readonly<Record<EndingName, string>> = {
   failover: 'a replica is promoted',
   clock: 'a clock jumps or is wrong',
   stuck: 'a dead connection seems to be alive',
+  cancelled: 'an unlock is cancelled',
   unfair: 'other clients keep getting the lock first',
   reordered: 'messages are reordered',
   duplicated: 'a message is duplicated',

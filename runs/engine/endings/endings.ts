@@ -63,6 +63,11 @@ export const LIMITS = [
   'clock',
   /** A dead connection seems to be alive: the lock belongs to it, or a client waits on it. */
   'stuck',
+  /**
+   * PostgreSQL cancelled an advisory unlock, and the connection stayed open with the lock. That is
+   * rare, because an unlock never waits: a cancel request has to arrive just while it runs.
+   */
+  'cancelled',
   /** The servers ran with a special setting, such as an idle timeout or a pooler. */
   'setting',
   /** The lock does not claim to be free of starvation, and other clients keep getting it first. */
@@ -186,7 +191,7 @@ export const isOfAnyLease = (name: EndingName | undefined): boolean =>
 
 /** Whether a version of a lock is worse if only it has this ending. Other limits are the price of repairs, such as a TTL. */
 export const isRegression = (name: EndingName | undefined): boolean =>
-  isDefect(name) || name === 'forgets' || name === 'failover'
+  isDefect(name) || name === 'forgets' || name === 'failover' || name === 'cancelled'
 
 /** A repair as pages show it. */
 export type Advice = Omit<Repair, 'brief'>

@@ -53,6 +53,7 @@ const WAYS = {
     what: () => 'clients wait for a server that lost power',
   },
   'tcp-backoff': { name: 'stuck', what: () => 'TCP retries late after a power loss' },
+  'cancelled-unlock': { name: 'cancelled', what: () => 'an unlock is cancelled, which is rare' },
   pooler: { name: 'setting', what: () => 'a pooler shares sessions (PgBouncer)' },
   'pooler-refuses': { name: 'setting', what: () => 'PgBouncer: "unsupported startup parameter"' },
   setting: { name: 'setting', what: (servers) => `${servers} runs with a special setting` },

@@ -72,6 +72,22 @@ const READ = /^(?:h?get|hgetall|h?p?ttl|digest|exists|time|select) |^query \s*se
 /** Whether a request can only read. */
 export const isRead = ({ shape }: TracedRequest): boolean => READ.test(shape)
 
+/** The statements of a request to a SQL server that a cancel request can hit. Those for transactions and settings end at once. */
+export const cancellableIn = ({ shape }: TracedRequest): readonly string[] =>
+  shape
+    .replace(/^query /, '')
+    .split(';')
+    .filter((one) => !/^\s*(?:$|(?:begin|start|commit|end|rollback|set|autocommit)\b)/i.test(one))
+
+const UNLOCK = /advisory.unlock|^\s*discard all/i
+const MAY_WAIT = /\b(?:insert|update|delete|merge|for share)\b|advisory.(?:xact.)?lock/i
+
+/** Whether cancelling a request hits an advisory unlock. That never waits, so no timeout cancels it. */
+export const isUnlock = (request: TracedRequest): boolean => {
+  const [first = ''] = cancellableIn(request)
+  return UNLOCK.test(first) && !MAY_WAIT.test(first)
+}
+
 const STAGE_AFTER: { readonly [Kind in FactKind]?: TracedRequest['stage'] } = {
   acquiring: 'acquire',
   granted: 'work',

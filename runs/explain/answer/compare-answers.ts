@@ -93,6 +93,8 @@ export const compareAnswers = <One extends OwnFinding>(
     if (key !== undefined && !wasHidden) return true
     if (byName && after.accepts?.includes(ending?.name ?? '') === true) return false
     if (!byName || ending === undefined) return true
+    // The old version may have lost its lock in a more common way, which has hidden the rare one.
+    if (ending.name === 'cancelled' && isRepaired) return false
     if ((areOperations || isRegression(ending.name)) && !wasHidden) return true
     const harmsStore = explainedBy(guarantee as GuaranteeName) === 'exclusion/effect'
     return failsIfLimitHarmsStore && harmsStore && !isRepaired

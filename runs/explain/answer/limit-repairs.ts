@@ -139,6 +139,7 @@ const CHOICES: Readonly<Record<WayName, Choice | Repair>> = {
   'waits-for-dead-server': againstDeadServer,
   'waits-for-dead-database': REPAIRS.clientKeepalive,
   'tcp-backoff': againstDeadServer,
+  'cancelled-unlock': REPAIRS.destroyConnection,
   pooler: REPAIRS.avoidPooler,
   'pooler-refuses': (_backend, runner, plan) => {
     const [error, name] = poolerRefusalIn(runner, plan) ?? []

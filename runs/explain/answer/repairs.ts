@@ -112,6 +112,11 @@ export const REPAIRS = {
     page: 'postgres.md',
   },
   queryTimeout: { text: QUERY_TIMEOUT, brief: 'query_timeout, and close' },
+  destroyConnection: {
+    text: 'a cancelled unlock is rare, but its connection keeps the lock; destroy the connection after a failed unlock (in pg: client.release(true))',
+    brief: 'destroy its connection',
+    page: 'postgres.md',
+  },
   avoidPooler: {
     text: `${HINTS.avoidPooler}; if you have no pooler, state --service pooler=none`,
     brief: 'pg_advisory_xact_lock',

@@ -37,7 +37,7 @@ export interface EarlierFailures {
   readonly defects: readonly string[]
   /** The limits that its module accepted. */
   readonly accepts: readonly string[] | undefined
-  /** The limits that it had. Only `forgets` and `failover` are needed. */
+  /** The limits that it had. Only those that count as a regression are needed. */
   readonly had: readonly (string | undefined)[]
 }
 

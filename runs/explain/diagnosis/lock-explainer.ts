@@ -15,6 +15,7 @@ import { omitted } from '../../engine/plan/defaults.ts'
 import { hasOwnService, isClient } from '../../engine/plan/lock-setup.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { isScripted } from '../../engine/plan/work.ts'
+import { isUnlock } from '../../engine/requests/traced-requests.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
 import { measureLock } from '../../engine/runner/measure-lock.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
@@ -195,7 +196,17 @@ const needsUnlogged = (target: CheckTarget, plan: Plan): boolean =>
   findBackend(target.runner, plan).server === 'postgres' &&
   (observe(target, withStated(plan, { logsEverything: true })).verdict ?? 'violated') !== 'violated'
 
-/** A defect counts only if it needs no wrong clock, promotion, special setting, lost data, long outage, dead connection or short run, or if its faults were over in time. */
+/** Whether the lock stays with a client whose advisory unlock a fault of this reduced plan has cancelled. */
+const needsCancelledUnlock = ({ runner }: CheckTarget, plan: Plan, ending?: Ending): boolean =>
+  ending?.name === 'not-released' &&
+  plan.faults.some((one) => one.kind === 'refuse' && one.error === '57014') &&
+  runner
+    .run(plan, 'requests', { checkers: [], lines: 'none' })
+    .requests.some(
+      (one) => one.client === ending.client && isUnlock(one) && one.reply?.includes('57014'),
+    )
+
+/** A defect counts only if it needs no wrong clock, promotion, special setting, cancelled unlock, lost data, long outage, dead connection or short run, or if its faults were over in time. */
 const confirmed = (
   target: CheckTarget,
   drawn: Plan,
@@ -223,6 +234,8 @@ const confirmed = (
   if (needed === 'failover' && looksLike.name === 'nobody-gets-it')
     return limit('waits-for-old-leader')
   if (needed !== undefined) return limit(needed)
+  if (needsCancelledUnlock(target, plan, observe(target, plan).ending))
+    return limit('cancelled-unlock')
   if (needsSlowStandby(runner, plan, fails))
     return limit(target.guarantee === 'deadlock-freedom' ? 'slow-takeover' : 'waits-for-standby')
   // After one restart without its data, a correct lock still leaves the next hold alone.

@@ -215,8 +215,9 @@ export class Examiner implements RunExaminer {
 
   /** Whether a run has shown this limit. A wait that is too long does not yet show what it does to the data. */
   private isShown(limit: EndingName, failures: readonly FailingRun[] = this.failures): boolean {
+    const isOfWait = limit === 'stuck' || limit === 'cancelled'
     return failures.some(
-      ({ ending, guarantee }) => ending === limit && (limit === 'stuck' || !isLiveness(guarantee)),
+      ({ ending, guarantee }) => ending === limit && (isOfWait || !isLiveness(guarantee)),
     )
   }
 

@@ -247,6 +247,23 @@ export const REPAIR_CASES: CasesOf<keyof typeof REPAIRS> = {
     { before: SESSION, after: withQueryTimeout(SESSION), run: nobodyIn(promotion('sql', 1_500)) },
     { before: ROW, after: withQueryTimeout(ROW), run: nobodyIn(promotion('sql', 1_500)) },
   ],
+  destroyConnection: [
+    {
+      before: edited(SESSION, ['() => client.release(true)', '() => client.release()']),
+      after: SESSION,
+      run: nobodyIn({
+        faults: [
+          {
+            kind: 'refuse',
+            node: 'database',
+            error: '57014',
+            at: { node: 'client-1', event: 'releasing' },
+            from: 'client-1',
+          },
+        ],
+      }),
+    },
+  ],
   avoidPooler: [{ before: SESSION, after: XACT }, byFlag(SESSION)],
   ownState: [
     {

@@ -2,7 +2,7 @@
 
 import type { Truth } from './truth.ts'
 
-const ANY = 'late connection cut-off forgets failover clock stuck setting'
+const ANY = 'late connection cut-off forgets failover clock stuck cancelled setting'
 
 const OF_ROW = { limits: 'late cut-off', may: 'forgets failover clock' }
 const OF_KEY = { limits: 'late cut-off forgets failover', may: 'clock' }
@@ -42,7 +42,8 @@ const ON_POSTGRES: readonly Truth[] = [
   {
     lock: 'pg-sessions.sim.mjs#advisory',
     ...OF_SESSION,
-    limits: 'connection stuck setting',
+    // After a failed unlock, it does not close its connection.
+    limits: 'connection stuck cancelled setting',
     fix: ON_CONNECTION,
   },
   { lock: 'pg-sessions.sim.mjs#xact', ...OF_SESSION, fix: ON_CONNECTION },

@@ -25,6 +25,7 @@ import {
 } from './move.ts'
 import type { Move, ParentRun } from './move.ts'
 import { recoveriesAtHold } from './recovery-moves.ts'
+import { failedRelease } from './request-aims.ts'
 
 /** The rival has the lock when such work ends. A sweeper may let it in well before the declared lease is over. */
 const tooLongMs = ({ setup, times: { leaseMs, usualMs } }: ParentRun): number =>
@@ -47,11 +48,18 @@ function* otherWork(hold: HoldSite, parent: ParentRun): Generator<Move> {
   // With `acquire` and `release`, it is locksim that releases the lock after an error.
   if (parent.setup.algorithm.realCode?.hooks.workControl?.fail === undefined) return
   const next = arrive({ atMs: at, workMs: fullMs })
-  for (const [index, fails] of WORK_FAILURES.entries()) {
-    // The process stays idle, because its next job might repair the damage.
-    const failing = [changeJob(hold, { workMs: usualMs / 2, fails }), followWith(hold)]
-    yield { ...moveOf('throws', 2 + 4 * index, ...failing, next), variant: fails }
-  }
+  // The process stays idle, because its next job might repair the damage.
+  const failing = (fails: (typeof WORK_FAILURES)[number]) => [
+    changeJob(hold, { workMs: usualMs / 2, fails }),
+    followWith(hold),
+    next,
+  ]
+  for (const [index, fails] of WORK_FAILURES.entries())
+    yield { ...moveOf('throws', 2 + 4 * index, ...failing(fails)), variant: fails }
+  // The code that cleans up after failed work is often not that of the usual release.
+  const cleanUp = lasts ? failedRelease(hold, parent) : undefined
+  if (cleanUp !== undefined)
+    yield firstLevelMove('throws', 'refused', ...failing(WORK_FAILURES[0]), cleanUp)
   // Each failure may take a connection out of a pool.
   const job = { fails: WORK_FAILURES[0] }
   const jobs = Array.from({ length: MANY_HOLDS - 1 }, () => job)

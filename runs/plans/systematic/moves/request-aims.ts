@@ -1,11 +1,11 @@
 /** How a fault is aimed at a request, and the errors that the request can get. */
 
 import { isRealCode } from '#algorithms'
-import { isRead } from '../../../engine/requests/traced-requests.ts'
+import { cancellableIn, isRead, isUnlock } from '../../../engine/requests/traced-requests.ts'
 import type { TracedRequest } from '../../../engine/requests/traced-requests.ts'
 import { AIMED, refusedWith } from '../../../engine/workloads/aimed-faults.ts'
 import type { FaultAim } from '../../../engine/workloads/aimed-faults.ts'
-import type { RequestSite } from '../search/sites.ts'
+import type { HoldSite, RequestSite } from '../search/sites.ts'
 import { errorsOf, inject } from './move.ts'
 import type { ParentRun, SceneEdit } from './move.ts'
 
@@ -25,19 +25,16 @@ const redisErrors = (request: TracedRequest): readonly string[] => {
 }
 
 const sqlErrors = (
-  { shape }: TracedRequest,
+  request: TracedRequest,
   ofAttempt: readonly TracedRequest[],
 ): readonly string[] => {
-  const statement = shape.replace(/^query \s*/, '')
-  // These never wait, so no timeout cancels them.
-  if (/^(?:begin|start|rollback|set|autocommit)\b|advisory.unlock/i.test(statement)) return []
+  if (isUnlock(request)) return ['57014']
+  const canCancel = cancellableIn(request).length > 0
+  if (!canCancel && !/^(?:query \s*)?(?:commit|end)\b/i.test(request.shape)) return []
   const hasSnapshot = ofAttempt.some((one) =>
     /serializable|repeatable read/i.test(`${one.shape} ${Object(one.body).isolation}`),
   )
-  return [
-    ...(/^(?:commit|end)\b/i.test(statement) ? [] : ['57014']),
-    ...(hasSnapshot ? ['40001'] : []),
-  ]
+  return [...(canCancel ? ['57014'] : []), ...(hasSnapshot ? ['40001'] : [])]
 }
 
 /** The errors with which a healthy server can refuse this request. A user's service may give any of its own. */
@@ -61,6 +58,16 @@ export const errorsFor = ({ sent: [request], attempt }: RequestSite, parent: Par
     parent,
     attempt.requests.flatMap(({ sent }) => sent),
   )
+
+/** The release of a hold gets an error, whenever it begins; undefined if none of its requests can get one. */
+export const failedRelease = ({ client, requests }: HoldSite, parent: ParentRun) => {
+  const at = { node: client, event: 'releasing' } as const
+  for (const site of requests.filter(({ phase }) => phase === 'release')) {
+    const [error] = errorsFor(site, parent)
+    if (error !== undefined) return inject(refusedWith(error, { ...aimAt(site, 0), at }))
+  }
+  return undefined
+}
 
 /** A way in which a request fails, so much later than at its site. */
 export type RequestFailure = (laterMs?: number) => SceneEdit

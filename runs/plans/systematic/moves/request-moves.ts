@@ -2,6 +2,7 @@
 
 import { majorityOf } from '#sim'
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
+import { isUnlock } from '../../../engine/requests/traced-requests.ts'
 import { AIMED, refusedWith, stalledAt, stallsIn } from '../../../engine/workloads/aimed-faults.ts'
 import type { FaultAim } from '../../../engine/workloads/aimed-faults.ts'
 import { hasWaiter, holderBeside } from '../search/sites.ts'
@@ -171,6 +172,25 @@ function* faultMoves(site: RequestSite, parent: ParentRun): Generator<Move> {
   }
 }
 
+/** The request gets an error. If it may leave the lock behind, its client also stays away, because its next job might repair that. */
+function* errorMoves(site: RequestSite, parent: ParentRun): Generator<Move> {
+  const { attempt, atMs, phase, sent } = site
+  const isGranted = phase === 'acquire' && (attempt.grantedMs ?? Infinity) < atMs
+  const mayLeaveLock = parent.times.lasts && (isGranted || phase === 'release')
+  // Whatever followed a cancelled unlock would be even rarer.
+  const rarity = isUnlock(sent[0]) && ({ seeks: 'cancelled', isLeaf: true } as const)
+  for (const error of errorsFor(site, parent)) {
+    const edits = [
+      ...sufferers(site, parent, 0),
+      inject(refusedWith(error, aimAt(site, UNDER_WAY))),
+    ]
+    yield { ...moveOf('refused', 1, ...edits), variant: error, ...rarity }
+    if (!mayLeaveLock) continue
+    const idle = moveOf('idle', 1 + VARIANT_COST, ...edits, followWith(attempt))
+    yield { ...leaf(idle), variant: error, ...rarity }
+  }
+}
+
 /** The holder releases while this client waits. */
 function* besideHolder(site: RequestSite, holder: HoldSite, parent: ParentRun): Generator<Move> {
   const { attempt, atMs, sent } = site
@@ -284,8 +304,5 @@ export function* requestMoves(site: RequestSite, parent: ParentRun): Generator<M
       seeks: 'stuck',
     })
   }
-  for (const error of errorsFor(site, parent)) {
-    const refusal = inject(refusedWith(error, aimAt(site, UNDER_WAY)))
-    yield { ...moveOf('refused', 1, ...sufferers(site, parent, 0), refusal), variant: error }
-  }
+  yield* errorMoves(site, parent)
 }
