@@ -22,6 +22,16 @@ export interface KeyAccess {
   readonly hasWritten: boolean
 }
 
+/** A promise or a timer for which real code waits. */
+export interface CodeWait {
+  /** The innermost line of the user's code, and the package that it has called, if the wait is in there. */
+  readonly line: string
+  readonly inPackage: string | undefined
+  readonly timerMs?: number
+  /** The same for the waits of a function and of its callers, which begin together, the innermost first. */
+  readonly stretch: number
+}
+
 /** Each function gets the number of a request in the trace. */
 export interface ServerLog {
   accessed(request: number | undefined, access: KeyAccess): void
@@ -29,6 +39,8 @@ export interface ServerLog {
   waits(request: number | undefined, blockers: readonly Connection[]): void
   /** A job of real code cannot send its request, because it waits for this. */
   queues(job: Origin, what: string): void
+  /** A call of real code begins to wait. The result is called when that wait ends. */
+  awaits(job: Origin, wait: CodeWait): () => void
 }
 
 /** The code that waits for the reply to a request. */

@@ -64,6 +64,13 @@ export const HINTS = {
   freshSnapshot:
     'use READ COMMITTED, or take the lock before the transaction begins; with SERIALIZABLE, repeat the transaction after 40001',
   ownPool: 'work on the connection that has the lock, or give the lock a pool of its own',
+  boundWait: 'wait for at most one lease, and then ask again',
+  waitUnit: (unit: string) =>
+    `wait for at most one lease, and check the unit: the number is read as ${unit}` as const,
+  replaceClient: 'put a timeout around the call, and replace the client when it expires or fails',
+  settleAfterError:
+    'after an error, leave nothing that later calls wait for: pass on a local queue in `finally`, and replace a client whose connection has closed',
+  reconnect: 'let the client reconnect without a limit, or replace it after an error',
   putJobBack: 'put back a queue job whose worker is gone',
   keepAfterWork:
     'keep the lock after the work until all clients have asked, or lock a key that names the due time and leave it there',

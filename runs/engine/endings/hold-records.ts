@@ -6,6 +6,15 @@ import type { HoldStage } from './endings.ts'
 /** The beginning of the note on work that has failed. */
 export const WORK_THREW = 'work threw '
 
+/** The errors that the calls of a client's lock have thrown. */
+export const errorsOfCalls = (facts: readonly FactEvent[], client: string) =>
+  facts
+    .filter((one) => one.kind === 'note')
+    .filter(
+      ({ node, text }) =>
+        node === client && /^\w+ threw /.test(text) && !text.startsWith(WORK_THREW),
+    )
+
 /** One attempt to get the lock, and the hold that it led to. */
 export interface HoldRecord {
   readonly name: string

@@ -77,21 +77,6 @@ export const processEndsIn = (
     .filter((one, _index, all) => all.findLast(({ node }) => node === one.node) === one)
 }
 
-/** The last request of a waiter that then falls silent for good, although its acquire has not returned. */
-export const lastOfSilent = ({ facts, requests }: RequestLog, { waiter, hold }: Scope) => {
-  const last = requests.findLast(({ client }) => client === waiter)
-  if (last?.seen === undefined || last.stage !== 'acquire' || (hold ?? last.hold) !== last.hold)
-    return undefined
-  const later = facts.filter(({ atMs }) => atMs >= last.atMs)
-  const hasReturned = later.some(
-    (one) => one.node === waiter && ['granted', 'denied', 'crashed'].includes(one.kind),
-  )
-  // The end of the run may have come between two attempts.
-  const { atMs: askedMs } = requests.find((one) => one.hold === last.hold) ?? last
-  const isLong = (later.at(-1)?.atMs ?? 0) - last.atMs > last.atMs - askedMs
-  return hasReturned || !isLong ? undefined : { ...last.seen, client: last.client }
-}
-
 const firstOf = ({ volley }: RequestGroup): LoggedRequest => volley[0]
 
 /** So many kinds of requests are shown of the work of a hold, and of a daemon. */

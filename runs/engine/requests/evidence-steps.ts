@@ -3,20 +3,21 @@
 import { numeral, withNumerals } from '#checkers'
 import type { Witness } from '#checkers'
 import type { FactEvent } from '#sim'
-import type { Breach } from '../endings/endings.ts'
+import type { Breach, Ending } from '../endings/endings.ts'
 import { holdNames } from '../endings/hold-readers.ts'
 import { holdRecordsAt, isWorking, WORK_THREW } from '../endings/hold-records.ts'
 import { isClient } from '../plan/lock-setup.ts'
 import { omitted } from '../plan/defaults.ts'
 import { withShortTimes } from '../plan/time-words.ts'
 import type { Scope } from './context-requests.ts'
-import { lastOfSilent, processEndsIn, pushesIn, withContext } from './context-requests.ts'
+import { processEndsIn, pushesIn, withContext } from './context-requests.ts'
 import { effectOf, requestBehindChange, withRequests, writerOf } from './deciding-requests.ts'
 import type { RequestGroup } from './deciding-requests.ts'
 import type { Evidence } from './evidence.ts'
 import { keptGrantsIn } from './kept-grants.ts'
 import type { LoggedRequest, ProcessEnd, RequestLog } from './request-log.ts'
 import { requestSteps } from './request-step.ts'
+import { hangingCallIn, hangingSteps } from './hanging-call.ts'
 import { messageSteps, unansweredSteps } from './server-messages.ts'
 
 /** A fact in words. */
@@ -172,7 +173,7 @@ export const processName = ({ node, name }: ProcessEnd): string =>
 export const evidenceOf = (
   log: RequestLog,
   groups: readonly RequestGroup[],
-  { hold, stage, atMs = Infinity }: Breach,
+  ending: Ending & { readonly breach: Breach },
   {
     events,
     isWait,
@@ -186,6 +187,7 @@ export const evidenceOf = (
     Record<'isWait' | 'showsHolder', boolean>,
 ): Evidence => {
   const { facts, indexOf } = log
+  const { hold, stage, atMs = Infinity } = ending.breach
   const dead = [...holdRecordsAt(facts, atMs).values()].filter(
     (one) => one.isCrashed && isWorking({ ...one, isCrashed: false }),
   )
@@ -243,10 +245,7 @@ export const evidenceOf = (
       text: `${node} is notified: ${text}`,
     })),
     ...peerSteps(log, atMs, isWait),
-    ...[lastOfSilent(log, scope) ?? []].flat().map(({ client, ...at }) => ({
-      ...at,
-      text: `the acquire of ${client} sends nothing more, and does not return`,
-    })),
+    ...(isWait ? hangingSteps(hangingCallIn(log, ending)) : []),
     ...processEndsIn(log, scope).map((end) => ({
       atMs: end.atMs,
       index: end.index,

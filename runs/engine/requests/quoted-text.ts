@@ -21,6 +21,8 @@ const wordsOf = (body: unknown): readonly unknown[] => {
     keys,
     args,
     requests,
+    timeoutMs,
+    end,
     name = '<script>',
     script = name,
   } = (body ?? {}) as Record<string, unknown>
@@ -30,6 +32,8 @@ const wordsOf = (body: unknown): readonly unknown[] => {
     const [first = [], ...more] = requests.map(wordsOf)
     return [...first, ...more.flatMap((words) => words.slice(words[1] === first[1] ? 2 : 1))]
   }
+  if (op === 'blpop' && Array.isArray(keys))
+    return [end === 'right' ? 'BRPOP' : 'BLPOP', ...keys, Number(timeoutMs) / 1_000]
   if (Array.isArray(keys) && Array.isArray(args)) {
     const shown: readonly unknown[] = keys.length > KEYS_MAX ? [keys[0], '…'] : keys
     return [op.toUpperCase(), script, keys.length, ...shown, ...args]

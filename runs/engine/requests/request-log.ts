@@ -2,7 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { isRealCode } from '#algorithms'
-import type { Caller, Connection, FactEvent, KeyAccess, Reply, TraceEvent } from '#sim'
+import type { Caller, CodeWait, Connection, FactEvent, KeyAccess, Reply, TraceEvent } from '#sim'
 import { CONNECTION_BREAKS } from '#sim'
 import { RACE_MS } from '../endings/hindrances.ts'
 import type { Plan } from '../plan/plan.ts'
@@ -34,9 +34,14 @@ export interface LoggedRequest extends TracedRequest, RequestMeaning {
   readonly done: TracePosition
   /** When its caller got the reply of the server; undefined if it never did. */
   readonly seen: TracePosition | undefined
+  /** When it was answered, had timed out or was lost with its connection; undefined if it stays under way. */
+  readonly ended: TracePosition | undefined
 }
 
 type PoolWait = TracePosition & Readonly<Record<'client' | 'what', string>>
+
+/** A wait in the code of a call, from its beginning until `untilMs`. */
+export type LoggedWait = CodeWait & TracePosition & { readonly hold: string; untilMs: number }
 
 /** A process of a node that has returned by itself. */
 export type ProcessEnd = TracePosition & Readonly<Record<'node' | 'name' | 'hold', string>>
@@ -52,6 +57,8 @@ export interface RequestLog extends TracedRun {
   readonly requests: readonly LoggedRequest[]
   /** The first wait for a full pool of each client that has sent nothing since. */
   readonly poolWaits: readonly PoolWait[]
+  /** Where the calls of real code have waited, in that order. */
+  readonly codeWaits: readonly LoggedWait[]
   readonly indexOf: (fact: FactEvent) => number
 }
 
@@ -67,6 +74,7 @@ interface Notes {
   seen?: TracePosition
   reply?: Reply<unknown>
   isLost?: true
+  ended?: TracePosition
   /** The lock on its server right before the reply. */
   lastState?: LockState | undefined
 }
@@ -80,6 +88,11 @@ const collectNotes = () => {
   const states = new Map<string, LockState>()
   const poolWaits = new Map<string, PoolWait>()
   const processEnds: ProcessEnd[] = []
+  const codeWaits: LoggedWait[] = []
+  const betweenEvents = (): TracePosition => ({
+    atMs: events.at(-1)?.atMs ?? 0,
+    index: events.length - 0.5,
+  })
   let sender: Pick<Notes, 'connection' | 'caller'> = {}
   const record = (event: TraceEvent): void => {
     const now = { atMs: event.atMs, index: events.push(event) - 1 }
@@ -93,7 +106,9 @@ const collectNotes = () => {
     if (notes === undefined) return
     if (event.kind === 'request-arrived') notes.done = notes.arrived ??= now
     if (event.kind === 'reply-arrived' && notes.reply !== undefined) notes.seen = now
-    if (event.kind === 'message-lost' && event.why === CONNECTION_BREAKS) notes.isLost = true
+    if (event.kind === 'reply-arrived' || event.kind === 'timed-out') notes.ended ??= now
+    if (event.kind === 'message-lost' && event.why === CONNECTION_BREAKS)
+      Object.assign(notes, { isLost: true, ended: now })
     const reply = event.kind === 'reply-sent' ? (event.body as Reply<unknown>) : undefined
     if (reply !== undefined && (reply.ok || reply.why !== 'timeout'))
       Object.assign(notes, { reply, done: now, lastState: states.get(event.node) })
@@ -103,15 +118,19 @@ const collectNotes = () => {
     accessed: (request, access) => void all.get(request)?.accesses.push(access),
     waits: (request, blockers) => void Object.assign(all.get(request) ?? {}, { blockers }),
     queues({ client }, what) {
-      const now = { atMs: events.at(-1)?.atMs ?? 0, index: events.length - 0.5 }
-      if (!poolWaits.has(client)) poolWaits.set(client, { ...now, client, what })
+      if (!poolWaits.has(client)) poolWaits.set(client, { ...betweenEvents(), client, what })
+    },
+    awaits({ hold }, wait) {
+      const logged = { ...wait, ...betweenEvents(), hold, untilMs: Infinity }
+      codeWaits.push(logged)
+      return () => void (logged.untilMs = Math.min(logged.untilMs, betweenEvents().atMs))
     },
     returned(name, { client: node, hold }, atMs) {
       if (!NOT_OF_MODEL.test(name))
         processEnds.push({ atMs, index: events.length - 0.5, node, name, hold })
     },
   }
-  return { events, all, poolWaits, processEnds, record, log }
+  return { events, all, poolWaits, codeWaits, processEnds, record, log }
 }
 
 /** A request that waits for its reply has made only those changes that name its hold. */
@@ -148,7 +167,7 @@ const asSeen = (text: string, { reply }: Notes, lock: AnyAlgorithm) => {
 /** Joins the traced requests of a run with the notes on them. */
 const logOf = (
   traced: TracedRun,
-  { events, all, poolWaits, processEnds }: ReturnType<typeof collectNotes>,
+  { events, all, poolWaits, codeWaits, processEnds }: ReturnType<typeof collectNotes>,
   indices: ReadonlyMap<FactEvent, number>,
 ): RequestLog => {
   const { algorithm, idle, endedAtMs } = traced.result
@@ -161,7 +180,7 @@ const logOf = (
     .filter((one) => one.reply !== undefined || one.atMs < cutOffMs)
     .map((request): LoggedRequest => {
       const notes = all.get(request.message) as Notes
-      const { connection, blockers, sent, seen, isLost } = notes
+      const { connection, blockers, sent, seen, isLost, ended } = notes
       const accesses = maskedData(notes.accesses, mask)
       const error = isLost ? undefined : notes.caller?.error
       const late = notes.reply ? `${replyTo(notes.reply, request.body)}, but` : 'no reply;'
@@ -179,12 +198,14 @@ const logOf = (
         blockers,
         sent,
         seen: error === undefined && !isLost ? seen : undefined,
+        ended,
       }
     })
   return {
     ...traced,
     requests,
     poolWaits: [...poolWaits.values()],
+    codeWaits,
     pushes: events.flatMap((one, index) =>
       one.kind === 'push-arrived' ? { atMs: one.atMs, node: one.node, body: one.body, index } : [],
     ),

@@ -144,6 +144,7 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
       ? entryOf(log, suspect.past, breach.hold)
       : []
   const lines =
+    cause?.lines ??
     (blamed ?? (entry.length > 0 ? entry : undefined))?.map(({ line }) => line) ??
     linesOfStage(runner, plan, breach, deciding)
   // That hint asks the reader to compare the renewal with this request.
@@ -181,13 +182,18 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
     },
     evidence: [
       ...settingOf(algorithm, plan),
-      ...evidenceOf(log, withRequests(log, shown, added), breach, {
-        events,
-        isWait,
-        waiter,
-        alsoShown: failed !== undefined || guarantee === 'starvation' ? events : [],
-        showsHolder: algorithm.realCode?.observed.holderBy !== 'told',
-      }),
+      ...evidenceOf(
+        log,
+        withRequests(log, shown, added),
+        { ...ending, breach },
+        {
+          events,
+          isWait,
+          waiter,
+          alsoShown: failed !== undefined || guarantee === 'starvation' ? events : [],
+          showsHolder: algorithm.realCode?.observed.holderBy !== 'told',
+        },
+      ),
     ],
   }
 }

@@ -16,6 +16,8 @@ import type {
 } from '#sim'
 import { POOL_CONNECTION } from '../../engine/endings/rules/work-ends.ts'
 import { withoutTraps } from '../../user-code/traps/traps.ts'
+import { CodeWaits } from './code-waits.ts'
+import type { EndWait } from './code-waits.ts'
 import { connectToCollector, isCollector } from './collectors.ts'
 import { Jobs } from './jobs.ts'
 import type { Cancel, SocketEvent, Peer, Pipe } from './outside.ts'
@@ -42,6 +44,7 @@ export interface Task {
 
 interface Timer extends Task {
   readonly dueMs: number
+  readonly endWait: EndWait | undefined
 }
 
 /** The server to which a connection leads. */
@@ -105,6 +108,8 @@ export class NodeProcess implements RealmProcess, Runtime {
   readonly environment: ProcessEnvironment
   readonly inbox: Mailbox<Task>
   readonly jobs: Jobs
+  /** Only in a run that is explained. */
+  readonly waits: CodeWaits | undefined
   /** Effects that its code has requested in this turn. */
   readonly asked: (() => Effect<void>)[] = []
   /** Tasks that run at the end of each turn, to look at the state of the program. */
@@ -128,6 +133,7 @@ export class NodeProcess implements RealmProcess, Runtime {
     this.realm = realm
     this.environment = environment
     const { machine } = environment
+    this.waits = machine.serverLog && new CodeWaits(realm, machine.serverLog)
     this.inbox = machine.mailbox()
     const ring: Task = { frame: undefined, run: () => undefined }
     this.alarm = machine.alarm(() => this.inbox.put(ring))
@@ -244,7 +250,8 @@ export class NodeProcess implements RealmProcess, Runtime {
   }
 
   setTimeout(ms: number, run: () => void, frame = this.realm.frame): Cancel {
-    const timer = { dueMs: this.steady + ms, frame, run }
+    const endWait = this.waits?.setsTimer(frame?.origin, ms)
+    const timer = { dueMs: this.steady + ms, frame, run, endWait }
     const { timers } = this
     let at = timers.length
     while (at > 0 && (timers[at - 1] as Timer).dueMs > timer.dueMs) at--
@@ -252,6 +259,7 @@ export class NodeProcess implements RealmProcess, Runtime {
     return () => {
       const place = timers.indexOf(timer)
       if (place >= 0) timers.splice(place, 1)
+      endWait?.()
     }
   }
 
@@ -355,8 +363,11 @@ export class NodeProcess implements RealmProcess, Runtime {
     for (let task: Task | undefined = first; task !== undefined; task = inbox.take())
       this.runTask(task)
     this.runImmediates()
-    while ((timers[0]?.dueMs ?? Infinity) < this.steady + TICK_MS)
-      this.runTask(timers.shift() as Timer)
+    while ((timers[0]?.dueMs ?? Infinity) < this.steady + TICK_MS) {
+      const timer = timers.shift() as Timer
+      timer.endWait?.()
+      this.runTask(timer)
+    }
     this.runImmediates()
     for (const watcher of this.watchers) this.runTask(watcher)
   }
@@ -373,6 +384,7 @@ export class NodeProcess implements RealmProcess, Runtime {
     const { environment, realm } = this
     if (environment.machine.isTraced) this.lineNow ??= followCode(environment.module, this.runTask)
     realm.lineNow = this.lineNow
+    this.waits?.runs()
     this.jobs.task = task.frame?.origin
     realm.enter(this, task.frame, task.run)
     // As in Node: all ticks, then all promises, until nothing is left.

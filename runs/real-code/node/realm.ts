@@ -13,6 +13,7 @@ import '../../../sim/wire/sql-wire.ts'
 import { PACKAGE_FOLDER } from '../../files/version.ts'
 import { watchPromises } from '../../user-code/traps/traps.ts'
 import { CallRecorder } from './call-recorder.ts'
+import type { CodeWaits } from './code-waits.ts'
 import { ActivityLog } from './activity-log.ts'
 import type { KeptModules } from './loader/kept-modules.ts'
 import type { DescribeWait, Jobs } from './jobs.ts'
@@ -50,6 +51,7 @@ export const withStores = (frame: Frame, { stores }: AsyncContext): Frame =>
 /** A simulated process in the realm. */
 export interface RealmProcess extends Outside, Owner {
   readonly jobs?: Jobs
+  readonly waits?: CodeWaits | undefined
   beginWait?(frame: Frame, describe: DescribeWait): void
   /** Whether each promise keeps its own line, for requests that run in parallel or begin only when they are awaited. */
   readonly hasExactLines?: boolean
@@ -265,6 +267,7 @@ export class Realm {
       resumed: (promise) => {
         this.newest = this.lined = undefined
         leaveParent(promise)
+        this.running?.waits?.runs(promise)
         const frame = (promise as Watched)[FRAME]
         this.frame = frame
         if (frame !== undefined) this.running?.jobs?.resumed(frame)
@@ -460,12 +463,14 @@ export class Realm {
     if (followers === 'settled') return
     of[FOLLOWERS] = followers + 1
     promise[PARENT] = of
+    this.running?.waits?.awaits(promise)
   }
 
   private settle(promise: Watched): void {
     this.hasPromises = true
     leaveParent(promise)
     promise[FOLLOWERS] = 'settled'
+    this.running?.waits?.settles(promise)
     this.newest = undefined
     this.settled.push(promise)
   }

@@ -13,6 +13,7 @@ import {
   LOCK,
   LONG_WORK,
   nobodyIn,
+  own,
   pooled,
   restartOf,
   ROW,
@@ -91,6 +92,9 @@ const BY_FUNCTION = edited(
     redis.register_function('take', function(keys, args) return redis.call('set', keys[1], args[1], 'PX', 10000, 'NX') end)\`)
     load().catch(() => {})`),
 )
+
+/** A timeout of the socket would end the wait, too. */
+const POPS = edited(own('waits#pops'), [', { socketTimeout: 15_000 }', ''])
 
 const ENDLESS = edited(UNRENEWED, ["'PX', 10_000, ", ''])
 const IDLE = withSettings(SESSION, 'idle_session_timeout=10s')
@@ -317,6 +321,17 @@ export const HINT_CASES: CasesOf<keyof typeof HINTS> = {
     transaction('oldSnapshot', 'repeatsConflict'),
   ],
   ownPool: [transaction('starvesPool', 'twoPools'), transaction('starvesPool', 'callers')],
+  boundWait: [
+    undoing(POPS, ['TTL_MS / 1_000', '0']),
+    undoing(own('waits#listens'), ['Promise.race([freed, sleep(TTL_MS)])', 'freed']),
+  ],
+  waitUnit: [
+    undoing(POPS, ['TTL_MS / 1_000', 'TTL_MS']),
+    undoing(own('waits#sleeps'), ['sleep(500)', 'sleep(500 * 1_000)']),
+  ],
+  replaceClient: [applying(own('reserved'), ['await sql.reserve()', 'await reserveInTime()'])],
+  settleAfterError: [undoing(own('waits#takesTurns'), ['.finally(passOn)', '; passOn()'])],
+  reconnect: [undoing(UNRENEWED, ['socketTimeout', 'retryStrategy: () => null, $&'])],
   commitToken: [
     {
       before: withToken(XACT, "SELECT nextval('fence') AS token"),

@@ -44,7 +44,7 @@ const inFolder =
 
 export const examined = inFolder('examination/locks')
 export const known = inFolder('answers/locks')
-const own = inFolder('answers/advice/locks')
+export const own = inFolder('answers/advice/locks')
 
 export const KEY = own('key')
 export const SET = "redis.set(name, owner, 'PX', 10_000, 'NX')"

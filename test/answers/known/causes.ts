@@ -75,6 +75,8 @@ const CAUSES: Readonly<Record<string, readonly [RegExp, readonly string[]]>> = {
       'upstash.sim.mjs#deletesAnyLock',
     ],
   ],
+  callHangs: [/has not recovered|still waits when|although the lease is|but none is sent/, []],
+  staysDisconnected: [/never connects again/, []],
   wrongLease: [/set a lease of/, ['renew-in-ms.sim.mjs']],
 }
 

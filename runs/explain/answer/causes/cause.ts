@@ -11,10 +11,13 @@ import {
   requestBehindChange,
   writerOf,
 } from '../../../engine/requests/deciding-requests.ts'
+import { lineNumber } from '../../../engine/requests/hanging-call.ts'
 import type { LoggedRequest, RequestLog } from '../../../engine/requests/request-log.ts'
 
 interface FoundCause {
   readonly requests: readonly LoggedRequest[]
+  /** The lines to show, if they are not those of the requests. */
+  readonly lines?: readonly string[] | undefined
   /** Each word of it comes from the log. */
   readonly fact: string
   /** Empty if a repair would be a guess. */
@@ -29,6 +32,7 @@ export type Cause = (suspect: SuspectHold) => FoundCause | undefined
 export interface SuspectHold {
   readonly log: RequestLog
   readonly isWait: boolean
+  readonly ending: Ending
   readonly breach: Breach
   /** All requests up to the harm in the order of the servers, and those of this hold. */
   readonly past: readonly LoggedRequest[]
@@ -75,6 +79,7 @@ export const suspectIn = (
   return {
     log,
     isWait,
+    ending,
     breach,
     past,
     own: past.filter((one) => one.hold === hold),
@@ -90,7 +95,7 @@ export const suspectIn = (
 
 /** How a sentence names a request: `DELETE (line 12)`. */
 export const nameOfRequest = ({ verb, line }: LoggedRequest): string =>
-  line === undefined ? verb : `${verb} (line ${line.split(':').at(-1)})`
+  line === undefined ? verb : `${verb} (line ${lineNumber(line)})`
 
 /** Whether the caller of one request had its reply before the other was sent. */
 export const isSeenBefore = ({ seen }: LoggedRequest, { sent }: LoggedRequest): boolean =>

@@ -2,10 +2,12 @@
 
 import { blindWrite } from './blind-write.ts'
 import type { Cause } from './cause.ts'
+import { callHangs } from './call-hangs.ts'
 import { lostSwap } from './lost-swap.ts'
 import { processEnded } from './process-ended.ts'
 import { sameValue } from './same-value.ts'
 import { staleRead } from './stale-read.ts'
+import { staysDisconnected } from './stays-disconnected.ts'
 import { waitCycle } from './wait-cycle.ts'
 import { wentOn } from './went-on.ts'
 import { wrongLease } from './wrong-lease.ts'
@@ -20,6 +22,8 @@ const CAUSES: readonly Cause[] = [
   staleRead,
   blindWrite,
   wrongLease,
+  callHangs,
+  staysDisconnected,
 ]
 
 export const firstCause: Cause = (suspect) => {
