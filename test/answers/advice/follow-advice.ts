@@ -82,12 +82,13 @@ export const follow = async (
   const found = diagnose(target, plan)
   if (found === undefined) throw new Error(`the run does not violate ${guarantee}`)
   const { ending } = found
-  const { repair } = advise(target, found.plan, ending, { isQuick: true })
+  const { repair, evidence } = advise(target, found.plan, ending, { isQuick: true })
   const advice = adviceText(repair, 'docs/')
   return {
     plan,
     ending,
     repair,
+    evidence,
     advice,
     version: typeof after === 'function' ? after(advice) : after,
   }

@@ -75,7 +75,10 @@ const CAUSES: Readonly<Record<string, readonly [RegExp, readonly string[]]>> = {
       'upstash.sim.mjs#deletesAnyLock',
     ],
   ],
-  callHangs: [/has not recovered|still waits when|although the lease is|but none is sent/, []],
+  callHangs: [
+    /has not recovered|still waits when|although the lease is|but none is sent/,
+    ['postgres-3.sim.mjs#session'],
+  ],
   staysDisconnected: [/never connects again/, []],
   wrongLease: [/set a lease of/, ['renew-in-ms.sim.mjs']],
 }
