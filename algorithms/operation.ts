@@ -67,6 +67,8 @@ export interface ObservedOperation {
   readonly dataServers: readonly string[]
   /** The servers to which jobs write, and which `invariant` does not read. */
   readonly unreadServers: readonly string[]
+  /** Whether `invariant` sends a request, after jobs that have returned or after one that was cut off. */
+  readonly readsData: boolean
   /** The times after which a lease or a timeout may be over, the shortest first. Long faults outlast them. */
   readonly waitsMs: readonly number[]
   /** Why the invariant fails if the only job is cut off before its first request; undefined if it holds. */
@@ -93,6 +95,8 @@ export interface OperationParts {
   load(
     me: Pick<Client<Needs, undefined>, 'name' | 'machine' | 'origin' | 'jitterMs'>,
   ): Process<CallExport>
+  /** Where `invariant` is defined, such as `bank.sim.ts:12`. */
+  lineOfInvariant(): string | undefined
   /** What to change. The operation brings this, because browsers run no real code and need not load it. */
   repairOf(failure: OperationFailure): { readonly text: string; readonly brief: string }
   /** The same for a sentence on the errors of the jobs in a run, if they had any. */

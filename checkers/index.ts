@@ -28,7 +28,8 @@ export * from './groups.ts'
 export * from './orphan-phantom.ts'
 export * from './tally.ts'
 export { watchDoubts } from './doubts.ts'
-export { countOf, inMs, numeral, roughly, withNumerals } from './words.ts'
+export { countOf, inMs, numeral, roughly, waitWords, withNumerals } from './words.ts'
+export { unendedText } from './invariant.ts'
 
 const registry = [
   exclusionService,

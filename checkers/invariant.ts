@@ -1,9 +1,10 @@
 /** invariant: the user's own function accepts the data, those of a model's servers at every step, and those of an operation after all jobs. */
 
+import type { FactOf } from '#sim'
 import { defineChecker } from './checker.ts'
 import type { Finding, SharedHistory } from './checker.ts'
 import { held, inconclusive, notOffered, untested, violated } from './verdict.ts'
-import { countOf, inMs } from './words.ts'
+import { countOf, inMs, waitWords } from './words.ts'
 
 const judgeSteps = ({ facts, holds }: SharedHistory, servers: readonly string[]): Finding => {
   const failed = facts.find((one) => one.kind === 'invariant-failed')
@@ -25,6 +26,10 @@ const judgeSteps = ({ facts, holds }: SharedHistory, servers: readonly string[])
     { events, proof: [step, what] },
   )
 }
+
+/** Says that the invariant of an operation did not end, and where it was. */
+export const unendedText = ({ waitedMs, source, request }: FactOf<'invariant-unended'>): string =>
+  `the invariant did not end within ${waitWords(waitedMs)}${source ? ` (${source})` : ''}${request ? `; its last request was "${request}"` : ''}`
 
 /** The workload calls the function, and states its result as a fact. */
 export const invariant = defineChecker({
@@ -51,6 +56,9 @@ export const invariant = defineChecker({
       const measures = { jobs, returned }
       if (facts.length === 0) return untested('nothing happened', measures)
       const checked = facts.findLast((one) => one.kind === 'data-checked')
+      const unended = facts.findLast((one) => one.kind === 'invariant-unended')
+      if (unended !== undefined)
+        return inconclusive(unendedText(unended), { ...measures, unendedMs: unended.waitedMs })
       if (checked === undefined) {
         const { why } = facts.find((one) => one.kind === 'data-prepared') ?? {}
         const early = 'the run ended before the invariant'

@@ -39,3 +39,14 @@ export const roughly = (ms: number): string => {
   if (ms < 120_000) return `${Math.round(ms / 1_000)} s`
   return ms < 3_600_000 ? `${Math.round(ms / 60_000)} min` : `${(ms / 3_600_000).toFixed(1)} h`
 }
+
+/** A long wait, rounded to whole seconds, minutes, hours or days. */
+export const waitWords = (ms: number): string => {
+  const units = [
+    ['day', 86_400_000],
+    ['hour', 3_600_000],
+    ['minute', 60_000],
+  ] as const
+  const [unit, size] = units.find(([, one]) => ms >= 2 * one) ?? []
+  return unit ? countOf(Math.round(ms / size), unit) : `${Math.round(ms / 1_000)} s`
+}

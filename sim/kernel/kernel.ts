@@ -47,6 +47,8 @@ export class Kernel implements Soon {
   /** The process that took the last step within the event that is being handled, to be named in errors. */
   current: Runner | undefined
   stepsAtThisInstant = 0
+  private horizonMs = 0
+  private eventsMax = 0
   private halted = false
   private ran = false
 
@@ -77,6 +79,12 @@ export class Kernel implements Soon {
     this.halted = true
   }
 
+  /** Replaces the limits of the loop: it has no horizon any more, and may handle so many further events. */
+  prolong(events: number): void {
+    this.horizonMs = Infinity
+    this.eventsMax = this.events + events
+  }
+
   /**
    * Handles events in order until `halt`, until none is left, until the next lies after `horizonMs`, or
    * until `eventsMax` have been handled.
@@ -86,6 +94,8 @@ export class Kernel implements Soon {
   run(horizonMs: number, eventsMax: number): StopReason {
     if (this.ran) throw new LocksimBug('a kernel runs only once')
     this.ran = true
+    this.horizonMs = horizonMs
+    this.eventsMax = eventsMax
     const { queue } = this
     takeUnclaimed()
     // An observer of a run may start another run in the middle of it.
@@ -95,14 +105,14 @@ export class Kernel implements Soon {
         const atMs = queue.pop()
         if (atMs !== this.nowMs) {
           if (atMs < 0) return 'idle'
-          if (atMs > horizonMs) {
-            this.nowMs = horizonMs
+          if (atMs > this.horizonMs) {
+            this.nowMs = this.horizonMs
             return 'horizon'
           }
           this.nowMs = atMs
           this.stepsAtThisInstant = 0
         }
-        if (++this.events > eventsMax) return 'event-budget'
+        if (++this.events > this.eventsMax) return 'event-budget'
         this.current = undefined
         queue.target.fire(queue.tag, queue.payload)
       }

@@ -322,6 +322,10 @@ export const FACTS = {
     source: v.exactOptional(text),
     /** Set if it fails only because the outcome of a job is unknown. */
     forgetsUnknown: v.exactOptional(flag),
+    /** Set instead if it may just as well demand that the work of such a job is finished or undone. */
+    dependsOnUnknown: v.exactOptional(flag),
+    /** If it has waited or tried to write: when it had its result. Later requests belong to calls with other outcomes. */
+    actedUntilMs: v.exactOptional(number),
   },
   /** The `invariant` of a model has failed for the first time, after a step of this server or peer. */
   'invariant-failed': {
@@ -334,6 +338,14 @@ export const FACTS = {
   },
   /** The counter of work in the lock's transaction has changed without a write, because a server lacks commits. */
   'store-reset': { value: number, before: number },
+  /** locksim has given up waiting for the invariant of an operation. */
+  'invariant-unended': {
+    waitedMs: number,
+    /** The line of its latest request if that is known, or else the line at which it begins. */
+    source: v.exactOptional(text),
+    /** That request. */
+    request: v.exactOptional(text),
+  },
 } as const satisfies EventTable
 
 const sent = { message: number, to: text }

@@ -127,7 +127,7 @@ export const judgeOperation = (runner: Runner, task: LockTask, runs: CheckRuns):
       : verdictOfRuns(sum.guarantees[name]?.counts ?? {})
   const verdicts = Object.fromEntries(guaranteesOf(operation).map((one) => [one, verdictOn(one)]))
   const doubts = ['held', 'violated'].includes(verdictOn('invariant'))
-    ? whyFewJudged(examined, sum.guarantees.invariant?.counts, sum.runs)
+    ? whyFewJudged(examined, sum.guarantees.invariant?.counts, sum.runs, sum)
     : [`invariant is ${verdictOn('invariant')} in the fresh runs`]
   const { leasesMs, keptKeysMs } = operation.observed
   return {

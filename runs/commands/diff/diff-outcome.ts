@@ -114,7 +114,7 @@ const gapsIn = ({ operations, sums: { after } }: DiffResult): readonly string[] 
           ? []
           : `the sweep of the ${age} version is incomplete: ${whyIncomplete}`,
     ),
-    ...whyFewJudged(operations.after, after.guarantees.invariant?.counts, after.runs),
+    ...whyFewJudged(operations.after, after.guarantees.invariant?.counts, after.runs, after),
     ...after.firstErrors.slice(0, 1).map(({ message }) => `its own code failed: ${message}`),
   ]
 }

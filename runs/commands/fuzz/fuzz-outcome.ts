@@ -58,15 +58,22 @@ export const unjudgedRunsOf = ({
 /** With more of them than this share, a campaign is inconclusive. */
 const UNJUDGED_MAX = 0.1
 
-/** The reason, if there are more. `invariant` has the verdicts of the random runs. */
+const IF_UNENDED =
+  'Either the work is never done, or the invariant waits for the wrong thing: let it throw at a deadline to get the story'
+
+/** The reason if there are more, or if the invariant did not end in any one. The other arguments are about the random runs. */
 export const whyFewJudged = (
   { sweep, runs: fixed }: FuzzResult['examination'],
   invariant: VerdictCounts | undefined,
   runs: number,
-): readonly string[] =>
-  (sweep?.unjudged ?? 0) + (invariant?.inconclusive ?? 0) > UNJUDGED_MAX * (runs + fixed)
+  { firstUnended: first }: Pick<FuzzResult['coverage'], 'firstUnended'>,
+): readonly string[] => {
+  const unended = sweep?.unended ?? (first && `with seed ${first.seed}, ${first.message}`)
+  if (unended !== undefined) return [`${unended}. ${IF_UNENDED}`]
+  return (sweep?.unjudged ?? 0) + (invariant?.inconclusive ?? 0) > UNJUDGED_MAX * (runs + fixed)
     ? ['too many runs ended before the invariant']
     : []
+}
 
 /** Exit code 1 for a violation that decides, 2 if the lock's code failed, 4 if inconclusive. */
 const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
@@ -87,7 +94,7 @@ const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
     ...(whyIncomplete === undefined ? [] : [whyIncomplete]),
     ...(edited.length === 0 ? [] : [`edited meanwhile: ${edited.join(', ')}`]),
     ...(isOperation(algorithm)
-      ? whyFewJudged(result.examination, result.coverage.verdicts.invariant, runs)
+      ? whyFewJudged(result.examination, result.coverage.verdicts.invariant, runs, result.coverage)
       : []),
   ]
   const accepted = acceptedIn(result)

@@ -76,6 +76,8 @@ export interface Coverage {
   readonly contended: number
   /** For an operation: its jobs in these runs, and those that returned. */
   readonly jobs?: CampaignSum['jobs']
+  /** The first of these runs in which its invariant did not end. */
+  readonly firstUnended?: CampaignSum['firstUnended']
   readonly landed: Readonly<Record<FaultKindName, Strikes>>
   /** Kinds of faults that were requested and never took effect. */
   readonly neverLanded: readonly FaultKindName[]

@@ -258,7 +258,7 @@ export class FuzzState {
   }
 
   private coverage(): Coverage {
-    const { contended, faults, guarantees, jobs } = this.sum
+    const { contended, faults, guarantees, jobs, firstUnended } = this.sum
     const { algorithm, request } = this
     const setup = lockSetupWith(algorithm, request.parameters ?? {})
     // Servers that elect their leader fail over after a crash, without a fault of that kind.
@@ -273,7 +273,7 @@ export class FuzzState {
     return {
       runs: this.runs,
       contended,
-      ...given({ jobs }),
+      ...given({ jobs, firstUnended }),
       landed: Object.fromEntries(
         FAULT_KINDS.map((kind) => [kind, faults[kind] ?? { planned: 0, landed: 0 }]),
       ) as unknown as Coverage['landed'],

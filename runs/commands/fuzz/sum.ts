@@ -83,6 +83,8 @@ export interface CampaignSum {
   denials: number
   /** For an operation: its jobs, and those that returned. */
   jobs?: { readonly begun: number; readonly returned: number }
+  /** The first run in which its invariant did not end. */
+  firstUnended?: LockError
   /** The reason why the faults cannot affect this lock. Then there are no runs. */
   skip: string | undefined
 }
@@ -208,6 +210,7 @@ export const addSum = (whole: CampaignSum, part: CampaignSum): void => {
   whole.firstNeverReleased = least(whole.firstNeverReleased, part.firstNeverReleased, byRun)
   whole.firstProcessEnded = least(whole.firstProcessEnded, part.firstProcessEnded, byRun)
   if (part.jobs !== undefined) addJobs(whole, part.jobs.begun, part.jobs.returned)
+  Object.assign(whole, given({ firstUnended: least(whole.firstUnended, part.firstUnended, byRun) }))
   whole.skip ??= part.skip
 }
 
@@ -272,7 +275,9 @@ export const addRun = (sum: CampaignSum, run: number, plan: Plan, result: RunRes
     }
   }
   let failing: RunEntry | undefined
-  for (const { guarantee, verdict, measures } of verdicts) {
+  for (const { guarantee, verdict, measures, evidence } of verdicts) {
+    if (guarantee === 'invariant' && 'unendedMs' in measures)
+      sum.firstUnended ??= { run, seed, message: evidence }
     if (guarantee === 'invariant' && 'jobs' in measures)
       addJobs(sum, measures['jobs'], measures['returned'])
     const known = guaranteeIn(sum, guarantee)

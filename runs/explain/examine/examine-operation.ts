@@ -1,11 +1,13 @@
 /** The examination of an operation: its sweep from the mildest fault on, and then the paths that only a fault leads to. */
 
 import type { Operation } from '#algorithms'
+import { unendedText } from '#checkers'
 import type { FactEvent } from '#sim'
 import { acceptedBy } from '../../engine/run/accepted-limits.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
-import { JOB_ENDINGS } from '../../engine/endings/job-endings.ts'
+import { JOB_ENDINGS, jobEnding } from '../../engine/endings/job-endings.ts'
 import type { JobEndingName } from '../../engine/endings/job-endings.ts'
+import { endingText } from '../../engine/endings/limit-ways.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import type { Plan, ScenarioPlan } from '../../engine/plan/plan.ts'
 import { statedFor } from '../../engine/plan/service-options.ts'
@@ -22,7 +24,7 @@ import { JobSweep } from '../../plans/systematic/operation/job-sweep.ts'
 import type { JobScenes } from '../../plans/systematic/operation/job-scenes.ts'
 import type { FixedRun } from '../../plans/systematic/search/fixed-run.ts'
 import { DEEPER_RUNS, Examiner } from './examiner.ts'
-import { watchWeakness } from './weak-invariant.ts'
+import { hasActedIn, watchWeakness } from './weak-invariant.ts'
 
 const DEPTH_MAX = 3
 
@@ -33,6 +35,10 @@ class OperationSearch {
   readonly troubles: readonly PossibleTrouble[]
   readonly errors: JobErrors
   weakness: string | undefined
+  awaitsRecovery: true | undefined
+  unended: string | undefined
+  /** The names of the scenes in which the invariant did not end. Such a run is slow, so one is enough. */
+  private readonly unendedIn = new Set<JobEndingName>()
   private readonly runner: Runner
   private readonly operation: Operation
   private readonly options: ExamineOptions
@@ -84,6 +90,7 @@ class OperationSearch {
         (one) => one.guarantee === wanted && (one.ending === name || one.ending === 'race'),
       )
     const wantsBoth = isCompared && guarantee === undefined && isDefect(name)
+    if (this.unendedIn.has(name) || this.unendedIn.has('race')) return true
     return isOver || (hasFound(guarantee ?? 'invariant') && (!wantsBoth || hasFound('progress')))
   }
 
@@ -105,16 +112,28 @@ class OperationSearch {
     counts.jobs += jobs.length
     counts.returned += jobs.filter(({ hasReturned }) => hasReturned).length
     if (verdict === 'inconclusive') counts.unjudged++
+    if (facts.some(({ kind }) => kind === 'invariant-unended')) this.noteUnended(name, plan)
+    const isFirstToAct = this.awaitsRecovery === undefined && hasActedIn(facts)
+    if (isFirstToAct) this.awaitsRecovery = true
     for (const fault of verdict === 'inconclusive' ? [] : plan.faults)
       if (fault.kind === 'pause')
         counts.longestPauseMs = Math.max(counts.longestPauseMs, fault.forMs)
     if (verdict === 'held' && 'events' in done)
       this.weakness = (this.weaknessIn ??= watchWeakness(runner, planOf))(done.events)
-    if (verdict !== 'held' || (isWatched && this.weakness !== undefined))
+    if (verdict !== 'held' || isFirstToAct || (isWatched && this.weakness !== undefined))
       this.examiner.quietRuns?.note(plan, false)
     if (verdict === 'held' && fixed.only === undefined)
       this.offerChildren(name, scene, facts, (fixed.depth ?? 0) + 1)
     return jobs
+  }
+
+  private noteUnended(name: JobEndingName, plan: Plan): void {
+    this.unendedIn.add(name)
+    if (this.unended !== undefined) return
+    // Only a full trace has the lines of requests.
+    const fact = this.runner.run(plan, 'trace').facts.find((one) => one.kind === 'invariant-unended')
+    const when = `${name === 'race' ? 'although' : 'when'} ${endingText(this.operation, jobEnding(name))}`
+    this.unended = fact && `${when}, ${unendedText(fact)}`
   }
 
   private offerChildren(
@@ -149,15 +168,17 @@ export const examineOperation = (runner: Runner, options: ExamineOptions): Exami
   const { troubles, examiner, counts } = search
   const sweep = new JobSweep(operation, troubles, options.faults?.includes('disk') ?? true)
   for (const name of JOB_ENDINGS) search.sweep(name, sweep.scenesFor(name))
+  const examined = examiner.search(DEEPER_RUNS.operation)
+  const { weakness, awaitsRecovery, unended } = search
   return {
-    ...examiner.search(DEEPER_RUNS.operation),
+    ...examined,
     sweep: {
       ...counts,
       clients: sweep.clients,
       troubles: troubles.map(({ name }) => name),
       errors: search.errors.all,
       leftOut: sweep.leftOut,
-      ...given({ weakness: search.weakness }),
+      ...given({ weakness, awaitsRecovery, unended }),
     },
   }
 }

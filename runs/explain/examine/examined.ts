@@ -66,6 +66,10 @@ export interface SweepSummary {
   readonly errors: readonly JobError[]
   /** The warning if the invariant may be too weak. */
   readonly weakness?: string
+  /** Set if the invariant has waited or tried to write in some run. */
+  readonly awaitsRecovery?: true
+  /** If it did not end in some run: where it was. */
+  readonly unended?: string
 }
 
 export const untestedRuleSchema = v.object({

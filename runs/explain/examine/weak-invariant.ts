@@ -34,6 +34,10 @@ const readIn = (events: readonly TraceEvent[]): readonly string[] =>
     .flatMap((value) => value.replaceAll(VARYING, '…').match(/[\p{L}\p{N}_.…-]+/gu) ?? [])
     .sort()
 
+/** Whether the invariant has waited or tried to write. */
+export const hasActedIn = (events: readonly TraceEvent[]): boolean =>
+  events.findLast((one) => one.kind === 'data-checked')?.actedUntilMs !== undefined
+
 const SHOWN_MAX = 4
 
 /** The values that the other list lacks. */
@@ -78,8 +82,12 @@ export const watchWeakness = (runner: Runner, planOf: (scene: ScenarioPlan) => P
 
   return (events: readonly TraceEvent[]): string | undefined => {
     const [jobs, read] = [jobsIn(events), readIn(events)]
-    if (!events.some(({ kind, node }) => kind === 'job-asks' && node === INVARIANT_NODE))
+    if (!operation.observed.readsData)
       return 'the invariant reads no data, so it judges only what the jobs return'
+    // What it reads while it polls or recovers work is not what it judges.
+    if (hasActedIn(events)) return undefined
+    if (!events.some(({ kind, node }) => kind === 'job-asks' && node === INVARIANT_NODE))
+      return undefined
     if (!isComparable || jobs.length !== 2 || !jobs.every(didItsWork)) return undefined
     if (orders.some((order) => order.read.join() === read.join())) return undefined
     return `the invariant may be too weak: after two jobs it read ${surplusText(read, usual)} and passed, but if they run one after the other it reads ${surplusText(usual, read)}`

@@ -35,6 +35,10 @@ export const sweepSchema = v.object({
   errors: v.exactOptional(v.array(jobErrorSchema)),
   /** The warning if the invariant may be too weak. */
   weakness: v.exactOptional(v.string()),
+  /** Set if the invariant has waited or tried to write in some run. */
+  awaitsRecovery: v.exactOptional(v.boolean()),
+  /** If the invariant did not end in some run: where it was. */
+  unended: v.exactOptional(v.string()),
 })
 
 export const searchedSchema = v.object({

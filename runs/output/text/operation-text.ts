@@ -66,6 +66,12 @@ const unreadText = ({ observed }: Operation): string => {
     : `jobs write to ${listOf(names)}, which the invariant does not read`
 }
 
+/** An invariant that only reads at once cannot see what a lease, a sweeper or a relay does later. */
+const unawaitedText = ({ awaitsRecovery }: SweepSummary): string =>
+  awaitsRecovery
+    ? ''
+    : 'whether interrupted work is done in the end, because the invariant never waited or ran your recovery'
+
 const acceptedText = ({ accepts, answer }: AnsweredCampaign): string => {
   const seen = accepts.filter((name) => answer.findings.some(({ ending }) => ending?.name === name))
   const unseen = accepts.filter((name) => !seen.includes(name))
@@ -97,11 +103,12 @@ export const coveredRows = (result: AnsweredCampaign): readonly (readonly [strin
   const rows = {
     jobs: `${numeral(returned + sweep.returned)} of ${numeral(begun + sweep.jobs)} returned; under faults, up to ${sweep.clients} ran at once`,
     'without faults': jobErrorsText(sweep.errors),
-    'not judged': `${countOf(unjudgedRunsOf(result), 'run')} ended before the invariant`,
+    'not judged': `${countOf(unjudgedRunsOf(result), 'run')} ended before the invariant${sweep.unended || coverage.firstUnended ? ' did' : ''}`,
     'longest pause': pauseText(operation, sweep),
     accepted: acceptedText(result) || 'nothing',
     'kept its data': keptText(operation),
     'not checked': unreadText(operation),
+    'not tested': unawaitedText(sweep),
     tried:
       tried.size === 0
         ? 'no faults'

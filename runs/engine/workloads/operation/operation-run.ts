@@ -3,12 +3,16 @@
 import type { CallExport, JobResult, Operation } from '#algorithms'
 import { mark, quantise, services, sleep } from '#sim'
 import type { AnyFaultPlan, FactEvent, Node, Origin, Process } from '#sim'
+import { given } from '../../plan/defaults.ts'
+import { briefRequest } from '../../plan/job-words.ts'
 import { INVARIANT_NODE, isClient, SETUP_NODE } from '../../plan/lock-setup.ts'
 import { newClient } from '../run-context.ts'
 import type { ClientProgress, RunContext, RunningWorkload } from '../run-context.ts'
 import { leave, rest } from '../stopping.ts'
-import { checkData, resultOfReturned, VALUE_MAX } from './check-data.ts'
+import { checkData, doubtFailure, resultOfReturned, VALUE_MAX } from './check-data.ts'
+import type { Checked } from './check-data.ts'
 import { redisViewOf, watchExpiringKeys } from './expiring-keys.ts'
+import { INVARIANT_EVENTS_MAX, InvariantWatch } from './invariant-watch.ts'
 import { lengthOfFault, shortMsOf } from './operation-times.ts'
 
 /** Time for late messages, and for work that nobody has awaited. */
@@ -33,6 +37,9 @@ export class OperationRun implements RunningWorkload {
   private readyMs = 0
   /** When the last job has begun or ended, and every fault is over. */
   private busyUntilMs = 0
+  private watch: InvariantWatch | undefined
+  /** The result of the invariant's first call. */
+  private checked: Checked | undefined
 
   constructor(operation: Operation, context: RunContext) {
     this.operation = operation
@@ -51,6 +58,7 @@ export class OperationRun implements RunningWorkload {
     const { world, resolved } = this.context
     const { kind, atMs, node } = event
     if (kind === 'job-began' || kind === 'job-ended') this.stayUntil(atMs)
+    if (kind === 'job-asks' && node === INVARIANT_NODE) this.watch?.see(event)
     if (kind === 'crashed' && isClient(node)) this.isCalm = false
     if (kind === 'crashed' && node === INVARIANT_NODE) this.after(0, () => this.failWith(event.why))
     if (kind !== 'fault-began') return
@@ -177,8 +185,24 @@ export class OperationRun implements RunningWorkload {
     const node = world.addNode(INVARIANT_NODE)
     world.state(node, { kind: 'jobs-over' })
     for (const client of clients) world.crash(client, false)
-    world.start(node, 'client', this.check(node), outsideJobs(node.name))
-    this.after(HANG_UP_MS + Math.max(QUIET_MS, progressWithinMs), () => world.kernel.halt())
+    const watch = (this.watch = new InvariantWatch(world))
+    // The limits of the plan are for the jobs. The watch gives up before the kernel does.
+    world.kernel.prolong(2 * INVARIANT_EVENTS_MAX)
+    world.start(node, 'client', this.check(node, watch), outsideJobs(node.name))
+    this.awaitInvariant(node, watch)
+  }
+
+  private awaitInvariant(node: Node, watch: InvariantWatch): void {
+    const { world } = this.context
+    const [ms, { last }] = [watch.nextLookMs(), watch]
+    if (ms > 0) return this.after(ms, () => this.awaitInvariant(node, watch))
+    const source = last?.source ?? this.operation.lineOfInvariant()
+    const where = given({ source, request: last && briefRequest(last.text) })
+    world.state(
+      node,
+      this.checked ?? { kind: 'invariant-unended', waitedMs: watch.waitedMs(), ...where },
+    )
+    world.kernel.halt()
   }
 
   private failWith(why = 'it ended its process'): void {
@@ -187,7 +211,7 @@ export class OperationRun implements RunningWorkload {
     world.kernel.halt()
   }
 
-  private *check(node: Node): Process {
+  private *check(node: Node, watch: InvariantWatch): Process {
     const { world } = this.context
     yield* sleep(HANG_UP_MS)
     const canRead = world.servers.every(
@@ -195,8 +219,10 @@ export class OperationRun implements RunningWorkload {
     )
     if (canRead) {
       const call = yield* this.load(node)
-      const checked = yield* checkData(call, this.results, this.operation.observed)
-      if (!('why' in checked)) yield* sleep(UNAWAITED_MS)
+      const { results, operation } = this
+      let checked = (this.checked = yield* checkData(call, results, watch))
+      if (checked.why === undefined) yield* sleep(UNAWAITED_MS)
+      else checked = yield* doubtFailure(checked, call, results, watch, operation.observed)
       yield* mark(checked)
     }
     world.kernel.halt()

@@ -1,5 +1,6 @@
 /** The rows of the story of an operation: the requests of its jobs, faults, keys that end, outcomes, and the invariant. */
 
+import { unendedText } from '#checkers'
 import type { FactOf, TraceEvent } from '#sim'
 import { given } from '../../../engine/plan/defaults.ts'
 import { inSeconds } from '../../../engine/plan/fault-words.ts'
@@ -219,6 +220,8 @@ export const jobRowsOf = (
         const text = `the invariant ${why === undefined ? 'holds' : `fails: ${why}`}`
         return { ...states('', text), ...given({ source }), rank: RANK.result }
       }
+      case 'invariant-unended':
+        return { ...states('', unendedText(event)), rank: RANK.result }
       default:
         return undefined
     }

@@ -152,7 +152,8 @@ const withoutPolls = (steps: readonly Step[]): readonly Step[] => {
 
 /** The steps of a full trace, job by job. */
 export const stepsOf = (events: readonly TraceEvent[]): readonly Step[] => {
-  const requests = jobRequestsIn(events).filter(({ sent }) => sent !== undefined)
+  const { actedUntilMs = Infinity } = events.findLast((one) => one.kind === 'data-checked') ?? {}
+  const requests = jobRequestsIn(events).filter(({ sent }) => sent && sent.atMs < actedUntilMs)
   const changes = keyChangesIn(events)
   const judged = requests.filter(({ asked }) => asked.node === INVARIANT_NODE).flatMap(touchedBy)
   const locks = new Set(

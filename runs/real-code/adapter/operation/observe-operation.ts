@@ -50,6 +50,7 @@ const UNOBSERVED: ObservedOperation = {
   secondReturns: false,
   dataServers: [],
   unreadServers: [],
+  readsData: false,
   waitsMs: [],
 }
 
@@ -235,6 +236,9 @@ export const observeOperation = (unknown: RealLock, declared: Declared): RealLoc
     node: 'client-1',
     at: { node: 'client-1', event: 'job-began' },
   } as const
+  // An invariant may look at the data only if no job has returned.
+  const untouched = factsOf(plain, { ...planOf([{}]), faults: [cutOff] })
+  const both = [...serial, ...untouched]
   const observed = {
     jobs,
     jobMs,
@@ -242,9 +246,10 @@ export const observeOperation = (unknown: RealLock, declared: Declared): RealLoc
     waitsMs,
     keptKeysMs: keptKeysIn(serial),
     secondReturns: jobs[1]?.hasReturned === true && secondAlone?.hasReturned === true,
-    dataServers: dataServersIn(serial),
-    unreadServers: unreadServersIn(serial, jobs),
-    whyNotUntouched: whyWrongIn(factsOf(plain, { ...planOf([{}]), faults: [cutOff] })),
+    dataServers: dataServersIn(both),
+    unreadServers: unreadServersIn(both, jobs),
+    readsData: both.some(({ kind, node }) => kind === 'job-asks' && node === INVARIANT_NODE),
+    whyNotUntouched: whyWrongIn(untouched),
   }
   return withObserved(
     {

@@ -1,7 +1,8 @@
 /** A process of a module that exports `job` and `invariant`. Values cross between processes as JSON. */
 
-import { dirname } from 'node:path'
+import { basename, dirname } from 'node:path'
 import type { CallExport, ExportResult, OperationParts } from '#algorithms'
+import { readCode } from '../../../files/read-text.ts'
 import { placeOfError, shownPath } from '../../node/source-line.ts'
 import { callProgram, programFor } from '../running-module.ts'
 import type { ProgramSource } from '../running-module.ts'
@@ -22,7 +23,21 @@ const jsonOf = (value: unknown): string => {
   }
 }
 
-export const operationClient = (source: ProgramSource): Pick<OperationParts, 'load'> => ({
+const DEFINES_INVARIANT = /^(?!\s*(?:\/[/*]|\*)).*\binvariant\b\s*[=(:,}]/
+
+/** In a module with several operations, the first one after the name of its export. */
+const lineOfInvariant = ({ file, exportName }: ProgramSource): string | undefined => {
+  const lines = readCode(file).split('\n')
+  const from = lines.findIndex((line) => line.includes(`const ${exportName} `))
+  const all = lines.flatMap((line, index) => (DEFINES_INVARIANT.test(line) ? index : []))
+  const index = all.length === 1 ? all[0] : all.find((one) => from >= 0 && one >= from)
+  return index === undefined ? undefined : `${basename(file)}:${index + 1}`
+}
+
+export const operationClient = (
+  source: ProgramSource,
+): Pick<OperationParts, 'load' | 'lineOfInvariant'> => ({
+  lineOfInvariant: () => lineOfInvariant(source),
   *load(this: { readonly sharesProcess?: boolean }, me) {
     const program = yield* programFor(this, me, { ...source, statesRequests: true })
     const call: CallExport = function* (name, ...given) {

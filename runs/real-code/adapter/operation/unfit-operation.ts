@@ -1,5 +1,6 @@
 /** Explains in one message why an operation does not work with one job and no fault. */
 
+import { unendedText } from '#checkers'
 import { backendAdvice, backendAt } from '../../../user-code/modules/other-backends.ts'
 import { jobsIn } from '../../../engine/requests/job-requests.ts'
 import type { CalmResult } from '../calm-run.ts'
@@ -27,6 +28,8 @@ const failureIn = ({ events }: CalmResult): string | undefined => {
   if (!job.hasReturned) return `the job threw: ${job.text}`
   if (job.requests.length === 0)
     return 'the job sent no request to Redis, PostgreSQL or a service; does it call your function?'
+  const unended = events.find((one) => one.kind === 'invariant-unended')
+  if (unended !== undefined) return unendedText(unended)
   if (checked === undefined) return `the invariant ${unfinished}`
   return checked.why === undefined || checked.why === UNWRITTEN
     ? undefined

@@ -5,7 +5,7 @@ import type { Repair } from '../../../../engine/endings/endings.ts'
 import { abortedByDeadlock } from './deadlocks.ts'
 import { failedJobsOf } from './failed-jobs.ts'
 import type { FailedJobs, Finder } from './failed-jobs.ts'
-import { GENERAL_REPAIRS, JOB_REPAIRS } from './job-repairs.ts'
+import { eitherOrUnknown, GENERAL_REPAIRS, JOB_REPAIRS } from './job-repairs.ts'
 import { lockedNothing, misusedLock } from './misused-locks.ts'
 import {
   lostMicroseconds,
@@ -15,10 +15,12 @@ import {
   staleReplica,
 } from './old-values.ts'
 import { STUCK } from './stuck-jobs.ts'
+import { abandonedClaim, neverFinished } from './unfinished-work.ts'
 import { overlapAtHost, overtakenWrite, unguardedWrite } from './unguarded-writes.ts'
 import {
   halfDone,
   ignoredResult,
+  repeatedAfterLock,
   repeatedByNextJob,
   repeatedInJob,
   unawaited,
@@ -38,6 +40,7 @@ const WRONG_DATA: readonly Finder[] = [
   lostMicroseconds,
   staleReplica,
   sameTimeInData,
+  repeatedAfterLock,
   noOverlap,
   unawaited,
   abortedByDeadlock,
@@ -47,22 +50,27 @@ const WRONG_DATA: readonly Finder[] = [
   repeatedInJob,
   wronglyUndone,
   repeatedByNextJob,
+  abandonedClaim,
   ignoredResult,
   overtakenWrite,
   unguardedWrite,
   halfDone,
+  neverFinished,
   overlapAtHost,
   sameTime,
 ]
 
 export const chooseJobRepair = (failure: OperationFailure): Repair => {
   const { isStuck, forgetsUnknown, ending } = failure
-  if (forgetsUnknown) return JOB_REPAIRS.allowUnknown()
+  const isDoubted =
+    forgetsUnknown ||
+    (!isStuck && failure.events.some((one) => one.kind === 'data-checked' && one.dependsOnUnknown))
   const failed = failedJobsOf(failure)
   for (const find of isStuck ? [abortedByDeadlock, ...STUCK] : WRONG_DATA) {
     const [repair] = find(failed)
-    if (repair !== undefined) return repair
+    if (repair !== undefined) return isDoubted ? eitherOrUnknown(repair) : repair
   }
+  if (isDoubted) return JOB_REPAIRS.allowUnknown()
   if (isStuck) return GENERAL_REPAIRS.stuck
   return GENERAL_REPAIRS[ending === 'race' || ending === 'interrupted' ? ending : 'lockLost']
 }

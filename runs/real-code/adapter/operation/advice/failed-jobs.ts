@@ -22,10 +22,18 @@ export interface TracedJob {
   readonly locks: readonly HeldLock[]
 }
 
+interface Recovery {
+  readonly requests: readonly Access[]
+  readonly untilMs: number
+}
+
 export interface FailedJobs {
   readonly ending: string
   readonly jobs: readonly TracedJob[]
   readonly calm: readonly TracedJob[]
+  /** What the invariant has sent, if it has waited or tried to write, as it does to run a sweeper or a relay. */
+  readonly recovery: Recovery | undefined
+  readonly calmRecovery: Recovery | undefined
   /** When replicas lagged. */
   readonly lags: readonly {
     readonly node: string
@@ -85,13 +93,22 @@ const lagsIn = (events: readonly TraceEvent[]): FailedJobs['lags'] =>
     return { node: began.node, fromMs: began.atMs, toMs: ended?.atMs ?? Infinity }
   })
 
+const recoveryIn = (events: readonly TraceEvent[], all: readonly Access[]): Recovery | undefined => {
+  const untilMs = events.findLast((one) => one.kind === 'data-checked')?.actedUntilMs
+  if (untilMs === undefined) return undefined
+  const requests = all.filter(({ hold, askedMs }) => hold === INVARIANT_NODE && askedMs < untilMs)
+  return { requests, untilMs }
+}
+
 export const failedJobsOf = ({ ending, events, calmEvents }: OperationFailure): FailedJobs => {
-  const accesses = accessesIn(events)
+  const [accesses, calm] = [accessesIn(events), accessesIn(calmEvents)]
   const checks = accesses.filter(({ hold }) => hold === INVARIANT_NODE)
   return {
     ending,
     jobs: tracedJobs(events, accesses),
-    calm: tracedJobs(calmEvents),
+    calm: tracedJobs(calmEvents, calm),
+    recovery: recoveryIn(events, accesses),
+    calmRecovery: recoveryIn(calmEvents, calm),
     lags: lagsIn(events),
     sharedTime: sharedTimeIn(events),
     overMs: events.find(({ kind }) => kind === 'jobs-over')?.atMs ?? 0,

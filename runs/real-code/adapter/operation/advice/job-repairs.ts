@@ -14,13 +14,39 @@ const tested = (brief: string, text: string, page?: string): Repair => ({
 export const JOB_REPAIRS = {
   allowUnknown: () =>
     tested(
-      'allow for unknown jobs',
-      "a job with the outcome 'unknown' may or may not have written, so assert a range: ok <= written && written <= ok + unknown",
+      'recover or allow unknown jobs',
+      "if the work of an 'unknown' job must be finished or undone, your code has to do that later. If not, assert a range: ok <= written && written <= ok + unknown",
     ),
   noOverlap: () =>
     tested(
       'no lock helps',
-      'no two jobs overlapped, so no lock helps: check that the invariant is right for several jobs, and that a job can be repeated',
+      'no two jobs overlapped, so no lock helps: let a job check what earlier ones have done. If these data are right after several jobs, correct the invariant',
+    ),
+  keepGuard: (write: string, key: string, isDeleted: boolean) =>
+    tested(
+      'keep the key',
+      `the second job repeats ${write} after ${key} ${isDeleted ? 'was deleted' : 'has expired'}: to do it only once, keep the key ${isDeleted ? 'after a success' : 'for longer'}, or record the result and check it first`,
+    ),
+  recordResult: (write: string, lock: string) =>
+    tested(
+      'record the result',
+      `the second job repeats ${write} after ${lock} was released: to do it only once, record the result, and check it inside the lock`,
+    ),
+
+  expireClaim: (write: string, tried: string, later: string) =>
+    tested(
+      'let the claim expire',
+      `a job stopped after ${write}, and ${later} later ${tried} finds no work: let it also take claims whose lease is over. If that takes longer, the invariant must wait`,
+    ),
+  removeWhenDone: (write: string) =>
+    tested(
+      'remove work when it is done',
+      `a job stopped after ${write}, so the work is gone: only claim it with a lease, remove it when it is done, and take expired claims again`,
+    ),
+  recoverLater: (write: string, later: string) =>
+    tested(
+      'recover interrupted work',
+      `a job stopped after ${write}, and ${later} later nothing has finished or undone that: let a sweeper do so after a lease, and let the invariant wait and run it`,
     ),
 
   sortLocks: (one: string, other: string) =>
@@ -286,6 +312,12 @@ export const JOB_REPAIRS = {
       `no lease can stop a job that already uses ${host}: let ${host} enforce the limit itself, or accept it with locksim.accepts: ['${ending}']`,
     ),
 } as const satisfies Readonly<Record<string, (...names: string[]) => Repair>>
+
+/** Both readings of a failure that other outcomes of the jobs would remove. */
+export const eitherOrUnknown = (repair: Repair): Repair => ({
+  ...repair,
+  text: `${repair.text}. But if these data are right after a job with the outcome 'unknown', the invariant must allow for it`,
+})
 
 const general = (brief: string, rule: string): Repair => ({
   brief,

@@ -2,7 +2,7 @@
 
 import { isRelative, writesInWith } from './accesses.ts'
 import type { Access } from './accesses.ts'
-import { isLike } from './failed-jobs.ts'
+import { isLike, touches } from './failed-jobs.ts'
 import type { FailedJobs, TracedJob } from './failed-jobs.ts'
 import { JOB_REPAIRS } from './job-repairs.ts'
 
@@ -43,13 +43,41 @@ export function* repeatedInJob({ jobs, calm, isChecked }: FailedJobs) {
   }
 }
 
-/** Two jobs have made the same HTTP write, which one makes without faults. */
-export function* repeatedByNextJob({ jobs, calm, isChecked }: FailedJobs) {
-  const all = jobs.flatMap(({ writes }) => writes)
-  const usual = calm.flatMap(({ writes }) => writes)
+const allWritesOf = (jobs: readonly TracedJob[], recovery: FailedJobs['recovery']) => [
+  ...jobs.flatMap(({ writes }) => writes),
+  ...(recovery?.requests.filter(({ hasWritten }) => hasWritten) ?? []),
+]
+
+/** Two jobs, or a job and the recovery, have made the same HTTP write, which one makes without faults. */
+export function* repeatedByNextJob({ jobs, calm, recovery, calmRecovery, isChecked }: FailedJobs) {
+  const [all, usual] = [allWritesOf(jobs, recovery), allWritesOf(calm, calmRecovery)]
   for (const write of all.filter((one) => one.store === 'http' && isChecked(one))) {
     const isSame = ({ text, content }: Access) => text === write.text && content === write.content
     if (usual.filter(isSame).length === 1) yield* adviseRepeated(all.filter(isSame))
+  }
+}
+
+/** The data go wrong as soon as a second job repeats a write, after the lock of the first has ended. */
+export function* repeatedAfterLock({ jobs, ending, isChecked }: FailedJobs) {
+  const writers = jobs.filter(({ writes }) => writes.some(isChecked))
+  const [first, second] = writers
+  if (ending !== 'race' || first === undefined || second === undefined || writers.length > 2) return
+  const lock = first.locks.find(({ name, untilMs }) =>
+    second.locks.some((one) => one.name === name && untilMs <= one.taken.doneMs),
+  )
+  if (lock === undefined || first.writes.some(({ endedMs }) => endedMs > lock.untilMs)) return
+  for (const again of second.writes.filter(isChecked)) {
+    const write = first.writes.find(isLike(again))
+    // A job that reads what the first has written looks for the result already.
+    const looks = second.data.some(
+      (one) =>
+        !one.isWrite &&
+        one.askedMs < again.askedMs &&
+        first.writes.some((done) => touches(one, done)),
+    )
+    if (write === undefined || looks || !addsUp(write, again)) continue
+    if (lock.kind !== 'key') yield JOB_REPAIRS.recordResult(again.name, lock.name)
+    else yield JOB_REPAIRS.keepGuard(again.name, lock.name, lock.isReleased)
   }
 }
 
