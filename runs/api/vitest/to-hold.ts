@@ -186,7 +186,9 @@ export const toHold = (
   const { sweep, caveats = [] } = examination
   const whyIncomplete =
     examination.whyIncomplete ??
-    (failsByLimits ? whyFewJudged(examination, coverage.verdicts.invariant, runs, coverage)[0] : undefined)
+    (failsByLimits
+      ? whyFewJudged(examination, coverage.verdicts.invariant, runs, coverage)[0]
+      : undefined)
   if (whyIncomplete !== undefined) throw new Error(printable(`${algorithm.name}: ${whyIncomplete}`))
   const untested = membersOf(asked).find(
     (one) =>

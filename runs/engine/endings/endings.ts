@@ -171,6 +171,8 @@ export interface Ending {
   readonly breach?: Breach
   /** For an operation: set if its invariant fails only because the outcome of a job is unknown. */
   readonly forgetsUnknown?: true
+  /** Set instead if its invariant may just as well demand that the work of such a job is finished or undone. */
+  readonly dependsOnUnknown?: true
 }
 
 /** Whether it is a defect of this lock, and not a limit of its kind. */

@@ -129,9 +129,12 @@ class OperationSearch {
 
   private noteUnended(name: JobEndingName, plan: Plan): void {
     this.unendedIn.add(name)
+    this.awaitsRecovery = true
     if (this.unended !== undefined) return
     // Only a full trace has the lines of requests.
-    const fact = this.runner.run(plan, 'trace').facts.find((one) => one.kind === 'invariant-unended')
+    const fact = this.runner
+      .run(plan, 'trace')
+      .facts.find((one) => one.kind === 'invariant-unended')
     const when = `${name === 'race' ? 'although' : 'when'} ${endingText(this.operation, jobEnding(name))}`
     this.unended = fact && `${when}, ${unendedText(fact)}`
   }

@@ -71,8 +71,10 @@ const remarksOn = (run: AnsweredRun, { guarantee, ending, cause, evidence }: Run
   if (ending === undefined || ending.forgetsUnknown === true) return []
   if (setup.lock.kind === 'operation') {
     if (algorithm === undefined) return []
-    const what = `${jobFailureText(algorithm, guarantee, ending)} (${ending.name}).`
-    return [isDefect(ending.name) ? `This is a defect: ${what}` : capitalised(what)]
+    const what = `${jobFailureText(algorithm, guarantee, ending)} (${ending.name})`
+    if (ending.dependsOnUnknown === true && guarantee === 'invariant')
+      return [`Either ${what}, or the invariant must allow for a job with the outcome 'unknown'.`]
+    return [isDefect(ending.name) ? `This is a defect: ${what}.` : `${capitalised(what)}.`]
   }
   // Another defect may violate the same guarantee without the fault that this one needs.
   const isCalm = cause.isCalm && evidence?.some(({ isFault }) => isFault) !== true

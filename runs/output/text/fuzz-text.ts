@@ -215,6 +215,9 @@ export const verdictRowsOfCampaign = ({
           const why = `its own code failed in ${countOf(result.mishapCount, 'run')}`
           return { guarantee, verdict: 'inconclusive' as const, why }
         }
+        const isUnended = result.examination.sweep?.unended ?? result.coverage.firstUnended
+        if (verdict === 'held' && guarantee === 'invariant' && isUnended)
+          return { guarantee, verdict: 'inconclusive' as const, why: 'it did not always end' }
         const excuse = verdict === 'violated' ? excuseFor(result, guarantee) : undefined
         const { brokenAssumptions = [], endings = [] } = result.causes?.[guarantee] ?? {}
         return {

@@ -17,7 +17,7 @@ import { widest } from '../../support/helpers/on-a-page.ts'
 
 const load = async (name: string): Promise<AnyAlgorithm> => {
   const reference = name.includes('#')
-    ? `apps/${name.replace('#', '.sim.mjs#')}`
+    ? `${name.includes('/') ? '' : 'apps/'}${name.replace('#', '.sim.mjs#')}`
     : `traps.sim.mjs#${name}`
   const [operation] = await loadAlgorithms([join(import.meta.dirname, reference)])
   return operation as AnyAlgorithm
@@ -142,6 +142,7 @@ describe('a green result', () => {
     expect(text).toMatch(
       /jobs \d+ of \d+ returned.* 0 runs ended before the invariant longest pause 1,200 s/,
     )
+    expect(text).toContain('not tested whether interrupted work is done in the end')
     expect(text).toContain('accepted nothing kept its data PostgreSQL never lost a commit')
   })
 
@@ -171,8 +172,42 @@ it.each(['forgetsUnknown', 'countsEveryJob'])(
     expect(exitCode).toBe(1)
     expect(text).toMatch(/\? the invariant may be wrong: .*'unknown' . traps violates/)
     expect(text).not.toContain('is a defect')
+    expect(text).toMatch(/fix: if the work .* your code has to do that later. If not, assert/)
   },
 )
+
+describe('an invariant that waits', () => {
+  const only = { runs: 1, faults: ['message'] } as const
+
+  it('finds a claim that is never given back, and is not blamed for it', async () => {
+    const { found, text } = await fuzzed('advice/recovery#expireClaim', only)
+    expect(found).toBe('invariant interrupted')
+    expect(text).toContain('This is a defect: your data go wrong when a connection breaks')
+    expect(text).not.toMatch(/may be wrong|assert a range|must allow/)
+  })
+
+  it('is judged in every run, and is not said to read nothing', async () => {
+    const { exitCode, text } = await fuzzed('advice/recovery#expireClaimFixed', only)
+    expect(exitCode).toBe(0)
+    expect(text).toContain('not judged 0 runs')
+    expect(text).not.toMatch(/reads no data|does not read|not tested/)
+  })
+
+  it('gets both readings if it passes with other outcomes after the same wait', async () => {
+    const { text } = await fuzzed('advice/recovery#undecided', only)
+    expect(text).toMatch(/Either your data go wrong .*, or the invariant must allow/)
+  })
+
+  it.each([
+    ['pollsForEver', /within 2 hours \(recovery.sim.mjs:\d+\); its last request was "SELECT/],
+    ['hangs', /within 30 days \(recovery.sim.mjs:\d+\)/],
+  ])('is inconclusive, with its line, if it %s', async (name, where) => {
+    const { exitCode, text } = await fuzzed(`advice/recovery#${name}`, only)
+    expect(exitCode).toBe(4)
+    expect(text).toMatch(/^\? invariant inconclusive.* the invariant did not end/)
+    expect(text).toMatch(where)
+  })
+})
 
 it.each([
   ['wrongAlone', 'with one job and no fault, the invariant failed: it returned false'],

@@ -93,8 +93,9 @@ export const operationWorkload: WorkloadDefinition = (operation, asked) => {
           events.some((one) => one.kind === 'job-ended' && one.deadlock)
         )
           return endingBy('job-deadlock')
-        const isDoubted = events.some((one) => one.kind === 'data-checked' && one.forgetsUnknown)
-        return isDoubted ? { ...ending, forgetsUnknown: true } : ending
+        const checked = events.findLast((one) => one.kind === 'data-checked')
+        if (checked?.forgetsUnknown) return { ...ending, forgetsUnknown: true }
+        return checked?.dependsOnUnknown ? { ...ending, dependsOnUnknown: true } : ending
       },
     },
   }

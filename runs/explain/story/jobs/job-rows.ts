@@ -73,6 +73,7 @@ export const jobRowsOf = (
   const names = new Map(
     events.flatMap((one) => (one.kind === 'job-began' ? [[one.hold, `job ${one.n}`]] : [])),
   )
+  const { actedUntilMs = Infinity } = events.findLast((one) => one.kind === 'data-checked') ?? {}
   const nameOf = (hold: string): string => names.get(hold) ?? hold
   const byEvent = new Map(stepsOf(events).map((step) => [step.event, step]))
   const steps = events.flatMap((event) => byEvent.get(event) ?? [])
@@ -194,7 +195,7 @@ export const jobRowsOf = (
       case 'key-ended': {
         const { key, hold, cause, by, atMs } = event
         const remover = cause === 'request' ? by?.hold : undefined
-        if (remover === hold) return undefined
+        if (remover === hold || atMs > actedUntilMs) return undefined
         const end = remover
           ? `is removed by ${nameOf(remover)}`
           : cause === 'expired'
@@ -216,9 +217,9 @@ export const jobRowsOf = (
       case 'jobs-over':
         return { ...states('', outcomesText(events)), rank: RANK.result }
       case 'data-checked': {
-        const { why, source } = event
+        const { why, source, actedUntilMs: atMs } = event
         const text = `the invariant ${why === undefined ? 'holds' : `fails: ${why}`}`
-        return { ...states('', text), ...given({ source }), rank: RANK.result }
+        return { ...states('', text), ...given({ source, atMs, untilMs: atMs }), rank: RANK.result }
       }
       case 'invariant-unended':
         return { ...states('', unendedText(event)), rank: RANK.result }

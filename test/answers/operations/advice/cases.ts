@@ -51,6 +51,31 @@ export const CASES: Readonly<
     says: 'ok + unknown',
   },
   noOverlap: { ...own('writes#noOverlap'), scene: jobScene(2, []), says: 'no lock helps' },
+  keepGuard: {
+    ...own('recovery#keepGuard'),
+    scene: jobScene(2, []),
+    says: 'repeats INSERT INTO orders after remind was deleted',
+  },
+  recordResult: {
+    ...own('recovery#recordResult'),
+    scene: jobScene(2, []),
+    says: 'after advisory lock 7 was released',
+  },
+  expireClaim: {
+    ...own('recovery#expireClaim'),
+    scene: lostAt(1, 'database'),
+    says: '61 minutes later UPDATE parcels finds no work',
+  },
+  removeWhenDone: {
+    ...own('recovery#removeWhenDone'),
+    scene: crashAt(2),
+    says: 'stopped after RPOP todo',
+  },
+  recoverLater: {
+    ...own('recovery#recoverLater'),
+    scene: crashAt(2),
+    says: 'stopped after INSERT INTO orders',
+  },
   sortLocks: {
     ...app('transfer', 'faulty', 'repaired'),
     scene: TOGETHER,
@@ -276,6 +301,16 @@ export const CASES: Readonly<
 
 /** Code that only looks like one of these cases. */
 export const LOOKALIKES: Readonly<Record<string, AdvisedRun>> = {
+  'only a weaker invariant if the code may have to recover the work': {
+    before: 'advice/recovery#undecided',
+    scene: lostAt(1, 'database'),
+    says: 'claims whose lease is over. If that takes longer, the invariant must wait. But if',
+  },
+  'a shorter lease if the recovery has repeated a request': {
+    before: 'advice/recovery#relaysTwice',
+    scene: crashAt(3),
+    says: 'POST payments/charges was made twice',
+  },
   'a second read if the locked row is only the newest one': {
     before: 'postgres/public/money-credits',
     scene: stallAt(1, 'snapshot'),

@@ -93,7 +93,10 @@ const lagsIn = (events: readonly TraceEvent[]): FailedJobs['lags'] =>
     return { node: began.node, fromMs: began.atMs, toMs: ended?.atMs ?? Infinity }
   })
 
-const recoveryIn = (events: readonly TraceEvent[], all: readonly Access[]): Recovery | undefined => {
+const recoveryIn = (
+  events: readonly TraceEvent[],
+  all: readonly Access[],
+): Recovery | undefined => {
   const untilMs = events.findLast((one) => one.kind === 'data-checked')?.actedUntilMs
   if (untilMs === undefined) return undefined
   const requests = all.filter(({ hold, askedMs }) => hold === INVARIANT_NODE && askedMs < untilMs)

@@ -14,7 +14,8 @@ const lastWritesIn = ({ jobs, calm, recovery, isChecked }: FailedJobs): readonly
     const isEarly = calm.some((job) => {
       const usual = writesOf(job.requests)
       // A job that only claims does its work with the value that it returns.
-      const hasMore = usual.length > writes.length || (usual.length === 1 && ended?.outcome !== 'ok')
+      const hasMore =
+        usual.length > writes.length || (usual.length === 1 && ended?.outcome !== 'ok')
       return hasMore && writes.every(({ shape }, at) => shape === usual[at]?.shape)
     })
     const last = writes.findLast((one) => one.store !== 'http' && isChecked(one))

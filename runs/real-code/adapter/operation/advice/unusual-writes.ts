@@ -129,7 +129,7 @@ export function* wronglyUndone({ jobs, calm, isChecked }: FailedJobs) {
 }
 
 /** A job has stopped between two of its usual writes. */
-export function* halfDone({ jobs, calm, ending, isChecked }: FailedJobs) {
+export function* halfDone({ jobs, calm, recovery, ending, isChecked }: FailedJobs) {
   for (const [index, { writes, ended }] of ending === 'interrupted' ? jobs.entries() : []) {
     const usual = calm[index]?.writes ?? []
     const isBeginning = writes.every((one, position) => one.shape === usual[position]?.shape)
@@ -143,6 +143,10 @@ export function* halfDone({ jobs, calm, ending, isChecked }: FailedJobs) {
       done.name,
       `${missing.name === done.name ? 'the next ' : ''}${missing.name}`,
     ] as const
+    // A transaction cannot take back a request to a host, so such work has to be recovered.
+    const between = rest.slice(0, rest.indexOf(missing))
+    if (recovery !== undefined && [...writes, ...between].some(({ store }) => store === 'http'))
+      continue
     if (missing.store === done.store && done.store !== 'http')
       yield JOB_REPAIRS[done.store === 'sql' ? 'oneTransaction' : 'oneScript'](...names)
     // A job that writes to one table before and after the other store may keep such a record already.
