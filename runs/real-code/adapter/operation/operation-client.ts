@@ -3,6 +3,7 @@
 import { basename, dirname } from 'node:path'
 import type { CallExport, ExportResult, OperationParts } from '#algorithms'
 import { readCode } from '../../../files/read-text.ts'
+import { withoutTraps } from '../../../user-code/traps/traps.ts'
 import { placeOfError, shownPath } from '../../node/source-line.ts'
 import { callProgram, programFor } from '../running-module.ts'
 import type { ProgramSource } from '../running-module.ts'
@@ -37,7 +38,7 @@ const lineOfInvariant = ({ file, exportName }: ProgramSource): string | undefine
 export const operationClient = (
   source: ProgramSource,
 ): Pick<OperationParts, 'load' | 'lineOfInvariant'> => ({
-  lineOfInvariant: () => lineOfInvariant(source),
+  lineOfInvariant: () => withoutTraps(() => lineOfInvariant(source)),
   *load(this: { readonly sharesProcess?: boolean }, me) {
     const program = yield* programFor(this, me, { ...source, statesRequests: true })
     const call: CallExport = function* (name, ...given) {

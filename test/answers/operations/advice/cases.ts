@@ -304,7 +304,7 @@ export const LOOKALIKES: Readonly<Record<string, AdvisedRun>> = {
   'only a weaker invariant if the code may have to recover the work': {
     before: 'advice/recovery#undecided',
     scene: lostAt(1, 'database'),
-    says: 'claims whose lease is over. If that takes longer, the invariant must wait. But if',
+    says: 'claims whose lease is over, and let the invariant wait that long. But if',
   },
   'a shorter lease if the recovery has repeated a request': {
     before: 'advice/recovery#relaysTwice',

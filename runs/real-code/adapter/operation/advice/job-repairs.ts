@@ -22,10 +22,10 @@ export const JOB_REPAIRS = {
       'no lock helps',
       'no two jobs overlapped, so no lock helps: let a job check what earlier ones have done. If these data are right after several jobs, correct the invariant',
     ),
-  keepGuard: (write: string, key: string, isDeleted: boolean) =>
+  keepGuard: (write: string, key: string, end: string) =>
     tested(
       'keep the key',
-      `the second job repeats ${write} after ${key} ${isDeleted ? 'was deleted' : 'has expired'}: to do it only once, keep the key ${isDeleted ? 'after a success' : 'for longer'}, or record the result and check it first`,
+      `the second job repeats ${write} after ${key} ${end}: to do it only once, keep the key after a success, or record the result and check it first`,
     ),
   recordResult: (write: string, lock: string) =>
     tested(
@@ -36,7 +36,7 @@ export const JOB_REPAIRS = {
   expireClaim: (write: string, tried: string, later: string) =>
     tested(
       'let the claim expire',
-      `a job stopped after ${write}, and ${later} later ${tried} finds no work: let it also take claims whose lease is over. If that takes longer, the invariant must wait`,
+      `a job stopped after ${write}, and ${later} later ${tried} finds no work: let it also take claims whose lease is over, and let the invariant wait that long`,
     ),
   removeWhenDone: (write: string) =>
     tested(

@@ -20,7 +20,9 @@ const lastWritesIn = ({ jobs, calm, recovery, isChecked }: FailedJobs): readonly
     })
     const last = writes.findLast((one) => one.store !== 'http' && isChecked(one))
     if (recovery === undefined || !isEarly || last === undefined) return []
-    const later = writesOf([...jobs.flatMap((job) => job.requests), ...recovery.requests])
+    // If each job inserts a row of its own, the others change other rows.
+    const rivals = writes.some((one) => one.verb === 'INSERT' && touches(one, last)) ? [] : jobs
+    const later = writesOf([...rivals.flatMap((job) => job.requests), ...recovery.requests])
     return later.some((one) => one.doneMs > last.doneMs && touches(one, last)) ? [] : last
   })
 

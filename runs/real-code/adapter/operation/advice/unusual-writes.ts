@@ -77,7 +77,12 @@ export function* repeatedAfterLock({ jobs, ending, isChecked }: FailedJobs) {
     )
     if (write === undefined || looks || !addsUp(write, again)) continue
     if (lock.kind !== 'key') yield JOB_REPAIRS.recordResult(again.name, lock.name)
-    else yield JOB_REPAIRS.keepGuard(again.name, lock.name, lock.isReleased)
+    else
+      yield JOB_REPAIRS.keepGuard(
+        again.name,
+        lock.name,
+        lock.isReleased ? 'was deleted' : 'has expired',
+      )
   }
 }
 
