@@ -25,7 +25,7 @@ export const JOB_REPAIRS = {
   keepGuard: (write: string, key: string, end: string) =>
     tested(
       'keep the key',
-      `the second job repeats ${write} after ${key} ${end}: to do it only once, keep the key after a success, or record the result and check it first`,
+      `the second job repeats ${write} after ${key} ${end}: to do it only once, keep the key ${end === 'has expired' ? 'for longer' : 'after a success'}, or record the result and check it first`,
     ),
   recordResult: (write: string, lock: string) =>
     tested(
