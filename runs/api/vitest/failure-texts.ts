@@ -10,6 +10,8 @@ import type {
   FuzzResult,
   ViolatedGuarantee,
 } from '../../commands/fuzz/fuzz-request.ts'
+import { answered } from '../../commands/fuzz/fuzz-outcome.ts'
+import { faultsWithoutEffect } from '../../commands/fuzz/whole-coverage.ts'
 import type { LockError } from '../../commands/fuzz/sum.ts'
 import { repeatPlan } from '../../user-code/load/defined-at.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
@@ -125,7 +127,10 @@ export const untestedText = (
   const { algorithm, runs, coverage } = result
   const { held = 0, 'not offered': notOffered = 0 } = coverage.verdicts[guarantee] ?? {}
   const evidence = first.verdicts.find((verdict) => verdict.guarantee === guarantee)?.evidence
-  const neverLanded = request.faults === undefined ? [] : coverage.neverLanded
+  const missed = request.faults === undefined ? [] : coverage.neverLanded
+  const without = faultsWithoutEffect(answered(result))
+  const neverLanded = missed.filter((kind) => without.includes(kind))
+  const systematic = missed.filter((kind) => !without.includes(kind))
   return page(
     heading(
       `${guarantee} of ${printable(algorithm.name)} is untested in ${countOf(runs, 'run')} ${triedText(request)}: it neither held nor was violated.`,
@@ -138,6 +143,9 @@ export const untestedText = (
       : paragraph(
           `Never took effect: ${neverLanded.join(', ')}. Perhaps they cannot affect this ${wordsFor(algorithm).noun}.`,
         ),
+    systematic.length === 0
+      ? ''
+      : paragraph(`Took effect only in systematic runs: ${systematic.join(', ')}.`),
     paragraph(coverageText(result)),
     paragraph(
       notOffered < runs

@@ -10,10 +10,11 @@ import { ENDED_EARLY, NOT_EXAMINED } from '../../explain/examine/examined.ts'
 import { PLAN_FORMAT } from '../../engine/plan/plan.ts'
 import type { PlanInput } from '../../engine/plan/plan.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
+import { fuzzJson } from '../../output/json/fuzz-json.ts'
 import { coverageText } from '../../output/text/fuzz-answer.ts'
 import { COUNTEREXAMPLE_FORMAT } from '../../explain/shrink/counterexample.ts'
 import { matrixGuarantees } from './campaign-outcome.ts'
-import { byReportOrder, campaignAnswer, causeNameOf } from './fuzz-outcome.ts'
+import { answered, byReportOrder, campaignAnswer, causeNameOf } from './fuzz-outcome.ts'
 import type { Coverage, FuzzResult, ViolatedGuarantee } from './fuzz-request.ts'
 
 const algorithm = algorithmNamed('redlock')
@@ -185,6 +186,20 @@ describe('the faults that took effect in no run', () => {
 
   it('are named, except for the cause of a finding', () => {
     expect(textWith(true)).toContain('never took effect: crash')
+  })
+
+  it('leave out those of the systematic runs, also in JSON', () => {
+    const result = answered(
+      campaign(
+        {},
+        {
+          examination: { ...NOT_EXAMINED, tookEffect: { failover: 1 } },
+          coverage: { ...campaign({}).coverage, neverLanded: ['crash', 'failover'] },
+        },
+      ),
+    )
+    expect(coverageText(result)).toMatch(/never took effect: crash$/)
+    expect(fuzzJson([result], result, 0, undefined).coverage[0]?.neverTookEffect).toEqual(['crash'])
   })
 
   it('include those of a plan that was not shrunk', () => {

@@ -2,6 +2,7 @@
 
 import * as v from 'valibot'
 import { isOperation } from '#algorithms'
+import { faultsWithoutEffect } from '../../commands/fuzz/whole-coverage.ts'
 import type { AnsweredCampaign } from '../../commands/fuzz/fuzz-outcome.ts'
 import type { FuzzRequest } from '../../commands/fuzz/fuzz-request.ts'
 import { profileSchema } from '../../plans/systematic/profile.ts'
@@ -77,9 +78,9 @@ const coverage = v.object({
   accepts: v.exactOptional(v.array(text)),
   /** Runs in which clients competed. */
   contended: count,
-  /** How many faults of each kind were planned, and how many took effect. */
+  /** How many faults of each kind were planned in the random runs, and how many took effect. */
   faults: v.record(text, v.object({ planned: count, tookEffect: count })),
-  /** Kinds of faults that were requested and never took effect. */
+  /** Kinds of faults that were requested and took effect in no run, whether systematic or random. */
   neverTookEffect: v.array(text),
   /** For each guarantee, the number of runs by verdict. */
   verdicts: v.record(text, v.record(text, count)),
@@ -157,7 +158,7 @@ const coverageJson = (result: AnsweredCampaign): FuzzJson['coverage'][number] =>
     faults: Object.fromEntries(
       faults.map(([kind, { planned, landed }]) => [kind, { planned, tookEffect: landed }]),
     ),
-    neverTookEffect: seen.neverLanded,
+    neverTookEffect: faultsWithoutEffect(result),
     verdicts: seen.verdicts,
     failedRuns: result.mishapCount,
     failures: result.mishaps,
