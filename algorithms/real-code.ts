@@ -110,6 +110,8 @@ export interface AnswerNotes {
   readonly envFiles?: ReadonlySet<string>
   /** What was read besides its code, a sentence each. */
   readonly inputs?: readonly string[]
+  /** Which mocks would make its runs faster. It rests on measured times, so it is no part of an answer. */
+  readonly slowFiles?: { readonly text: string; readonly line: string }
   /** Why verdicts may be wrong, a sentence each. */
   readonly warnings?: readonly string[]
 }

@@ -90,7 +90,7 @@ exports.resilient = async (work, recover) => {
 } as const
 
 const AGAIN =
-  'locksim: count: state in kit affects its runs; starting again with isolated processes\n'
+  'locksim: count: state in kit affects its runs; starting again with isolated processes, which takes two to four times as long. If the code does not need that package, replace it in `mocks`; otherwise `isolate: true` saves the first attempt\n'
 
 describe('a race that state in a large package would hide', () => {
   it.each(Object.entries(RACES))('is found with the default options: %s', async (_, [kit, job]) => {

@@ -8,6 +8,7 @@ import { PART_RUNS, planOfRun } from './campaign.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { fencingOf } from '../../engine/plan/fencing.ts'
 import { isLoaded, isReachable, isTrusted, referenceOf } from '../../engine/plan/loaded.ts'
+import { wrap } from '../../engine/plan/wrap.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { parametersOf } from '../../engine/plan/resolve.ts'
 import { keptOrFresh } from '../../engine/runner/kept-packages.ts'
@@ -156,6 +157,14 @@ const auditedCampaign = async (
   }
 }
 
+/** What is left of 80 columns after the name of the command. */
+const NOTICE_COLUMNS = 71
+
+const slowFilesLines = ({ name, realCode }: AnyAlgorithm): readonly string[] => {
+  const { text, line } = realCode?.notes.slowFiles ?? {}
+  return text === undefined ? [] : [...wrap(`${name}: ${text}`, NOTICE_COLUMNS), `  ${line}`]
+}
+
 /** What the command adds to a request. */
 export interface Watcher {
   /** Whether the results are only for a brief report, which needs few counterexamples. */
@@ -166,7 +175,7 @@ export interface Watcher {
   readonly begun?: (algorithm: AnyAlgorithm, status: () => FuzzStatus) => void
   /** Called when a lock is finished. */
   readonly finished?: (result: FuzzResult) => void
-  /** Called if the code of a lock has changed since or during its campaign. */
+  /** Called if the code of a lock has changed since or during its campaign, or is needlessly slow to load. */
   readonly notice?: Notice
 }
 
@@ -193,6 +202,7 @@ export const fuzzEach = async (
   try {
     for (const [algorithm, code] of codes) {
       if (request.signal?.aborted === true) break
+      for (const line of slowFilesLines(algorithm)) watcher.notice?.(line)
       const loaded = isLoaded(algorithm) ? takeLoadedThread(referenceOf(algorithm)) : undefined
       const beganMs = (results.length === 0 ? watcher.beganMs : undefined) ?? performance.now()
       const audited = await searchKeptOrFresh(request, (keeping) => {

@@ -17,7 +17,7 @@ export const sharedStateIn = ({ name, realCode }: AnyAlgorithm): SharedStateErro
   const [first, ...others] = realCode?.hooks.largePackages?.names ?? []
   const where = others.length === 0 ? first : `${first} or another large package`
   return new SharedStateError(
-    `${name}: state in ${where} affects its runs; starting again with isolated processes`,
+    `${name}: state in ${where} affects its runs; starting again with isolated processes, which takes two to four times as long. If the code does not need that package, replace it in \`mocks\`; otherwise \`isolate: true\` saves the first attempt`,
   )
 }
 

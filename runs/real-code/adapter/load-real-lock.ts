@@ -19,6 +19,7 @@ import { packageWith } from '../../user-code/modules/package-file.ts'
 import { secretsOf } from '../../real-code/node/secrets.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { maskedData } from '../../engine/run/masked-events.ts'
+import { slowFilesAdvice, withLoadTimes } from './slow-files.ts'
 import { withLargePackages } from '../../real-code/adapter/large-packages.ts'
 
 const unpatchedText = (client: string): string =>
@@ -49,23 +50,33 @@ const withWarnings = <Result>(warnings: readonly string[], start: () => Result):
 
 const observeModule = (path: string, file: string, exportName?: string) => {
   const { modules, patches } = theRealm()
-  const [{ declared, takesLost, inputs, warnings, largePackages, ...seen }, files] =
-    modules.withFiles(() => {
-      const { declared, takesLost, inputs, warnings, ...exported } = inspectModule(
-        path,
-        file,
-        exportName,
-      )
-      const name = declared.name ?? nameFrom(file)
-      const [lock, large] = withWarnings(warnings, () =>
-        withLargePackages(() =>
-          observeLock(path, file, declared, { name, exportName, ...exported }),
-        ),
-      )
-      const reacts = declared.reactsToStop ?? reactsToStop(realLock(lock))
-      const largePackages = declared.isolate === true ? undefined : large
-      return { ...lock, declared, takesLost, inputs, warnings, largePackages, reactsToStop: reacts }
-    })
+  const [[{ declared, takesLost, inputs, warnings, largePackages, ...seen }, files], times] =
+    withLoadTimes(() =>
+      modules.withFiles(() => {
+        const { declared, takesLost, inputs, warnings, ...exported } = inspectModule(
+          path,
+          file,
+          exportName,
+        )
+        const name = declared.name ?? nameFrom(file)
+        const [lock, large] = withWarnings(warnings, () =>
+          withLargePackages(() =>
+            observeLock(path, file, declared, { name, exportName, ...exported }),
+          ),
+        )
+        const reacts = declared.reactsToStop ?? reactsToStop(realLock(lock))
+        const largePackages = declared.isolate === true ? undefined : large
+        return {
+          ...lock,
+          declared,
+          takesLost,
+          inputs,
+          warnings,
+          largePackages,
+          reactsToStop: reacts,
+        }
+      }),
+    )
   const { service: statedOptions, staysAfterRelease, accepts } = declared
   const holdMaxMs = declared.renews === false ? () => seen.leaseMs : undefined
   const drawnAs = declared.name === undefined && stemOf(file) === 'index' ? 'index' : undefined
@@ -104,6 +115,7 @@ const observeModule = (path: string, file: string, exportName?: string) => {
       .filter(([, , name]) => name === undefined || files.some((one) => packageWith(one) === name))
       .map(([error, hint]) => [error, hint] as const),
     envFiles,
+    ...given({ slowFiles: slowFilesAdvice(lock, file, times) }),
     ...(read.length > 0 && { inputs: read }),
     warnings: [
       ...warnings,

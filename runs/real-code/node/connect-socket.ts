@@ -113,8 +113,7 @@ export const connect = (
             },
           },
         })
-      const source =
-        nodeProcess.realm.lineNow?.()?.text ?? (nodeProcess.hasExactLines ? own : asking).line
+      const source = nodeProcess.realm.lineNow?.()?.text ?? own.line
       const origin = jobs.originToSend(asking.origin)
       if (!isUpkeep(body))
         nodeProcess.announce(

@@ -154,10 +154,6 @@ export class NodeProcess implements RealmProcess, Runtime {
     if (what !== undefined && what !== POOL_CONNECTION) serverLog?.queues(frame.origin, what)
   }
 
-  get hasExactLines(): boolean {
-    return this.environment.statesRequests === true
-  }
-
   get isIdle(): boolean {
     const { timers, connections, inbox } = this
     return this.isAbandoned || timers.length + connections.size + inbox.waiting === 0

@@ -41,7 +41,7 @@ import type { SourceLine } from './source-line.ts'
 export interface Frame extends AsyncContext {
   readonly origin: Origin
   /** The line of the user's code that last called a library. Known only while a full trace is recorded. */
-  line?: string | undefined
+  readonly line?: string | undefined
 }
 
 /** A frame with the values of `AsyncLocalStorage` of another one. */
@@ -53,8 +53,6 @@ export interface RealmProcess extends Outside, Owner {
   readonly jobs?: Jobs
   readonly waits?: CodeWaits | undefined
   beginWait?(frame: Frame, describe: DescribeWait): void
-  /** Whether each promise keeps its own line, for requests that run in parallel or begin only when they are awaited. */
-  readonly hasExactLines?: boolean
 }
 
 /** The path of the bundle of a file in `builtins/`. */
@@ -138,8 +136,6 @@ export class Realm {
   private readonly handledLate: Watched[] = []
   /** Whether promises were created or settled since the last drain. */
   private hasPromises = false
-  /** The promise created last, if nothing has happened since. */
-  private newest: Watched | undefined
   /** The frame that got a line in the running task, and the frame before that. */
   private lined: { readonly inner: Frame; readonly outer: Frame } | undefined
 
@@ -156,13 +152,14 @@ export class Realm {
     const sending = (data: Buffer | HttpRequest, owner?: object): void =>
       this.activity?.send(data, owner === this.running)
     const random = (): number => currentProcess().random()
+    let draws = true
     const links = new Links()
     // Globals are created once, but processes for each run, so calls go to the running process.
     const outside: Outside = {
       hostname: () => currentProcess().hostname(),
       wallMs: () => currentProcess().wallMs(),
       monotonicMs: () => currentProcess().monotonicMs(),
-      random: () => this.calls.make(random),
+      random: () => (draws ? this.calls.make(random) : 0),
       nextTick: (task) => currentProcess().nextTick(task),
       setTimeout: (ms, task) => {
         this.activity?.timer(this.frame?.origin, ms)
@@ -195,6 +192,14 @@ export class Realm {
       builtin,
       inside: () => this.inside,
       alone,
+      withoutDraws: (body: () => void) => {
+        draws = false
+        try {
+          body()
+        } finally {
+          draws = true
+        }
+      },
       recorded: (call: () => unknown) => this.calls.make(call),
       forwarded: (value: unknown) => this.own.forwarded(value),
       memory: () => currentProcess().memory(),
@@ -265,7 +270,7 @@ export class Realm {
       isOurs: () => this.running !== undefined,
       made: (promise, of) => this.made(promise, of),
       resumed: (promise) => {
-        this.newest = this.lined = undefined
+        this.lined = undefined
         leaveParent(promise)
         this.running?.waits?.runs(promise)
         const frame = (promise as Watched)[FRAME]
@@ -435,27 +440,21 @@ export class Realm {
     this.settled = []
   }
 
-  private noteLine(parent: Watched | undefined): void {
+  /** Each promise keeps its own line, because requests may run in parallel, or begin only when they are awaited. */
+  private noteLine(): void {
     const { frame } = this
-    const isExact = this.running?.hasExactLines === true
-    // A promise that follows the one just made mostly comes from the same call, whose line is known.
-    if (frame === undefined || (!isExact && parent !== undefined && parent === this.newest)) return
-    const line = this.lineNow?.()
-    if (!isExact) {
-      if (line?.calls === true) frame.line = line.text
-      return
-    }
+    if (frame === undefined) return
+    const line = this.lineNow?.()?.text
     // When a callback of the user has returned, its library goes on with the line that called it.
     const outer = this.lined?.inner === frame ? this.lined.outer : frame
-    this.frame = line === undefined ? outer : { ...outer, line: line.text }
+    this.frame = line === undefined ? outer : { ...outer, line }
     this.lined = { inner: this.frame, outer }
   }
 
   private made(promise: Watched, of: Watched | undefined): void {
     this.hasPromises = true
-    if (this.lineNow !== undefined) this.noteLine(of)
+    if (this.lineNow !== undefined) this.noteLine()
     promise[FRAME] = this.frame
-    this.newest = promise
     if (of === undefined) return
     if (of[HANDLED] === 'reported') this.handledLate.push(of)
     of[HANDLED] = true
@@ -471,7 +470,6 @@ export class Realm {
     leaveParent(promise)
     promise[FOLLOWERS] = 'settled'
     this.running?.waits?.settles(promise)
-    this.newest = undefined
     this.settled.push(promise)
   }
 }

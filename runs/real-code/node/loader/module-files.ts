@@ -6,7 +6,7 @@ import type { ClientLibraries } from '../patches/library-patch.ts'
 import type { Compiled } from './compile.ts'
 import { withOwnRegistry } from './metadata-registry.ts'
 import { packageFolderOf, packageWith } from '../../../user-code/modules/package-file.ts'
-import { withPrismaEngine } from '../../../user-code/modules/prisma-runtime.ts'
+import { withPrismaPatches } from '../../../user-code/modules/prisma-runtime.ts'
 import { packageOf, resolveImport } from '../../../user-code/modules/resolve-import.ts'
 
 /** The files that specifiers lead to; undefined for one that was not found. */
@@ -80,7 +80,7 @@ export class ModuleFiles {
 
   textOf(file: ModuleFile): string {
     if (file.text !== undefined) return file.text
-    file.text = withPrismaEngine(file.path, withOwnRegistry(file.path, readCode(file.path)))
+    file.text = withPrismaPatches(file.path, withOwnRegistry(file.path, readCode(file.path)))
     this.admit(file)
     return file.text
   }

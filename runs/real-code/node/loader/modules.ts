@@ -18,10 +18,12 @@ import type { Evaluation } from './evaluations.ts'
 import { FailedImports } from '../../../user-code/modules/failed-imports.ts'
 import type { FailedImport } from '../../../user-code/modules/failed-imports.ts'
 import { forwardCalls } from './forward-calls.ts'
+import type { LoadTimes } from './load-times.ts'
 import { Mocks } from './mocks.ts'
 import { ProjectView, shownPathOf, shownUrl } from './project-view.ts'
 import { mayPoolRandomness } from './kept-modules.ts'
 import type { KeptImport, KeptModules } from './kept-modules.ts'
+import { separateGenerators } from './kept-generators.ts'
 import { separateStatics } from './kept-statics.ts'
 import { ModuleFiles } from './module-files.ts'
 import type { ModuleFile } from './module-files.ts'
@@ -110,6 +112,8 @@ export interface ModuleEnvironment {
   readonly isBuiltIn?: boolean
   /** Makes a call that changes the running process. If a kept package makes it while it loads, each process repeats it. */
   readonly recorded: (call: () => unknown) => unknown
+  /** Runs code that does not use up random numbers of the running process. */
+  readonly withoutDraws: (body: () => void) => void
   /** What the running process remembers. */
   memory(): Map<symbol, unknown>
   /** Names of globals that are passed to each module, because looking them up is slow. */
@@ -153,6 +157,10 @@ export class Modules {
   /** Only during a run with kept packages. */
   kept: KeptModules | undefined
   survey: PackageSurvey | undefined
+  /** Only during the first runs of a program. */
+  times: LoadTimes | undefined
+  /** Only while stubs for these files are tried. */
+  stubbed: readonly ModuleFile[] | undefined
   /** Only while a dump is built. */
   onUse: ((path: string, use: FileUse) => void) | undefined
   /** Files that programs use: their modules, and the files of the project that they look for or read. */
@@ -317,7 +325,8 @@ export class Modules {
     loaded.main ??= module
     parent?.children.push(module)
     try {
-      this.evaluate(file, module, loaded)
+      if (this.times === undefined) this.evaluate(file, module, loaded)
+      else this.times.measure(file, () => this.evaluate(file, module, loaded))
     } catch (error) {
       // An incomplete module must not stay in the cache.
       delete loaded.cache[name]
@@ -325,8 +334,12 @@ export class Modules {
     }
     if (loaded.kind !== 'own' && this.isStateful(file, module, loaded))
       this.separate(file, module, loaded)
-    if (loaded.kind === 'kept')
+    if (loaded.kind === 'kept') {
       separateStatics(file, module.exports, () => this.environment.memory())
+      // The import has already drawn the random numbers that the file needs while it loads.
+      const ownCopy = this.ownCopyOf(file, module, loaded, this.environment.withoutDraws)
+      separateGenerators(module.exports, ownCopy)
+    }
     module.loaded = true
     this.environment.evaluated(file.path, module)
     return module
@@ -340,17 +353,27 @@ export class Modules {
 
   /** Lets the functions of a shared or kept module work on a copy of it, which each process evaluates at its first call. */
   private separate(file: ModuleFile, module: Module, loaded: Loaded): void {
+    const ownCopy = this.ownCopyOf(file, module, loaded)
+    module.exports = forwardCalls(module.exports, ownCopy, this.environment.recorded)
+  }
+
+  /** Returns a function for the exports of the running process's copy, which it evaluates when that is first needed. */
+  private ownCopyOf(
+    file: ModuleFile,
+    module: Module,
+    loaded: Loaded,
+    around = (body: () => void): void => body(),
+  ): () => unknown {
     const key = Symbol(file.path)
-    const ownCopy = (): unknown => {
+    return () => {
       const memory = this.environment.memory()
       if (!memory.has(key)) {
         const copy = { ...module, exports: {}, children: [] }
-        this.evaluate(file, copy, loaded)
+        around(() => this.evaluate(file, copy, loaded))
         memory.set(key, copy.exports)
       }
       return memory.get(key)
     }
-    module.exports = forwardCalls(module.exports, ownCopy, this.environment.recorded)
   }
 
   private evaluate(file: ModuleFile, module: Module, loaded: Loaded): void {
@@ -437,6 +460,7 @@ export class Modules {
       const simulated = known ? undefined : this.simulated(id, from, module, loaded)
       if (simulated !== undefined) return simulated
       const target = known ?? this.find(id, file, loaded, isImport)
+      if (this.stubbed?.includes(target) === true) return this.environment.inside().stub(id)
       const found =
         this.survey === undefined || loaded.kind === 'shared'
           ? this.load(target, loaded, module)

@@ -5,6 +5,7 @@ import { manifestOfProject } from '../../../files/manifest.ts'
 import { packageFolderOf, packageWith } from '../../../user-code/modules/package-file.ts'
 import type { AsJob } from '../outside.ts'
 import type { Frame } from '../realm.ts'
+import type { SourceLine } from '../source-line.ts'
 import type { DescribeWait } from '../jobs.ts'
 import type { BufferedQueries } from './buffered-queries.ts'
 
@@ -14,7 +15,7 @@ export interface FrameHolder {
   /** The caller of the command that a library is writing to its socket. */
   caller?: Caller | undefined
   /** Set while a run names lines. */
-  readonly lineNow?: unknown
+  readonly lineNow?: (() => SourceLine | undefined) | undefined
   /** Those of the running process. */
   readonly buffered: BufferedQueries | undefined
   follow(isOnce: boolean): AsJob | undefined

@@ -1,7 +1,9 @@
 /** Remembers which client a request of Prisma belongs to, because it sends those of all jobs together in the next tick. */
 
 import type { Frame } from '../realm.ts'
-import { replaceMethod } from './library-patch.ts'
+import { internalsOf } from '../../../user-code/modules/prisma-runtime.ts'
+import type { SendRequest } from '../../../user-code/modules/prisma-runtime.ts'
+import { inFrame, replaceMethod } from './library-patch.ts'
 import type { FrameHolder, LibraryMethod, LibraryPatches } from './library-patch.ts'
 import { forClient } from './postgres-attribution.ts'
 
@@ -30,7 +32,19 @@ const followRequests = ({ _requestHandler }: Client, place: FrameHolder): void =
     )
 }
 
+/** A query is sent only when it is awaited, and the function that has made it may have returned by then. A batch has the line of `$transaction`. */
+const atItsLine = (send: SendRequest, place: FrameHolder): SendRequest => {
+  const line = place.lineNow?.()?.text
+  if (line === undefined) return send
+  return (transaction) =>
+    transaction?.kind === 'batch'
+      ? send(transaction)
+      : inFrame(place, place.frame && { ...place.frame, line }, () => send(transaction))
+}
+
 const ofRuntime: LibraryPatches[string] = (exports, place, module) => {
+  const internals = internalsOf(exports)
+  if (internals !== undefined) internals.wrapQuery = (send) => atItsLine(send, place)
   const following = (request: LibraryMethod): LibraryMethod =>
     function (this: unknown, ...given) {
       followRequests(this as Client, place)

@@ -6,6 +6,8 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { importsOf } from '../../../../runs/user-code/load/imports.ts'
 import { loadRealLock } from '../../../../runs/real-code/adapter/load-real-lock.ts'
+import { Runner } from '../../../../runs/engine/runner/runner.ts'
+import { trialPlan } from '../../../../runs/engine/runner/trial.ts'
 import { runJobs } from '../../../support/helpers/jobs-in-a-process.ts'
 import { newModule } from '../../../support/helpers/new-module.ts'
 import { simulate } from '../../../support/helpers/program.ts'
@@ -241,6 +243,23 @@ export const release = ({ name, id }) => prisma.lock.deleteMany({ where: { name,
     const observed = JSON.stringify(loadRealLock(file, file))
     expect(observed).toContain('in the future')
     expect(observed).not.toContain('time zone')
+  })
+
+  it('gives each statement its own line, even if another function awaits it', () => {
+    const file = fileWith(
+      'lines.sim.mjs',
+      `${START}
+export const acquire = (name) => prisma.$transaction(async (tx) => {
+  if (await tx.lock.findUnique({ where: { name } })) return undefined
+  return tx.lock.create({ data: { name } })
+})
+export const release = ({ name }) => prisma.$executeRaw\`DELETE FROM "Lock" WHERE name = \${name}\``,
+    )
+    const { lock } = loadRealLock(file, file)
+    const { events } = new Runner(lock).run(trialPlan(lock, { clients: 1, rounds: 1 }), 'trace')
+    const lines = events.flatMap((event) => (event.kind === 'request-sent' && event.source) || [])
+    // BEGIN, SELECT, INSERT, COMMIT and DELETE.
+    expect(lines.slice(-5)).toEqual([7, 8, 9, 7, 11].map((line) => `lines.sim.mjs:${line}`))
   })
 
   it('is passed to a lock without an adapter', async () => {
