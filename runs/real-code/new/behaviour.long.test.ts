@@ -443,8 +443,8 @@ export const withLock = async (${KEY_AND_WORK}) => { ${body} }`)
       'lock.ts': `export const withLock = (knex, id, fn) => knex.transaction((trx) => trx('carts').where({ id }).forUpdate().then(() => fn()))`,
       'schema.sql': 'CREATE TABLE carts (id text PRIMARY KEY)',
     })
-    expect(problem).toContain('add an INSERT to `tables`')
-    expect(toChange[0]?.code).toContain('tables')
+    expect(problem).toContain(`add it with \`tables: 'INSERT INTO carts …'\``)
+    expect(toChange[0]?.code).toContain('INSERT INTO carts')
   })
 
   it('names the argument that locksim could not build', async () => {

@@ -110,18 +110,48 @@ CREATE TABLE leases ${COLUMNS};\n-- Down Migration\nDROP TABLE leases;`,
     `migrations: './migrations'`,
   ],
   [
-    'a class whose table is in migrations that do not load',
-    { 'lock.ts': LEASE, 'migrations/1.sql': `DROP TABLE users; CREATE TABLE leases ${COLUMNS};` },
-    `tables: \`\n    CREATE TABLE leases ${COLUMNS};\n  \``,
-  ],
-  [
-    'a class whose table is in a script for psql, beside comments and a function that name it',
+    'a class whose table is in a single file, with an enum and a sequence',
     {
       'lock.ts': LEASE,
-      'init.sql': `\\connect app\nCREATE TABLE /* ; */ public."leases" ${COLUMNS} -- the lock\n;
-CREATE FUNCTION reset() RETURNS void AS $body$ SELECT 1; DROP TABLE leases; $body$ LANGUAGE sql;`,
+      'db/schema.sql': `CREATE TYPE kind AS ENUM ('a'); CREATE SEQUENCE numbers;
+CREATE TABLE leases ${COLUMNS.replace(')', `, kind kind DEFAULT 'a', n int DEFAULT nextval('numbers'))`)}`,
     },
-    `tables: \`\n    CREATE TABLE /* ; */ public."leases" ${COLUMNS};\n  \``,
+    `migrations: './db/schema.sql'`,
+  ],
+  [
+    'a class whose table gets its key in the second of two numbered files',
+    {
+      'lock.ts': LEASE,
+      'db/01-tables.sql': `CREATE TABLE leases ${COLUMNS.replace(' PRIMARY KEY', '')}`,
+      'db/02-keys.sql': 'ALTER TABLE leases ADD PRIMARY KEY (name)',
+    },
+    `migrations: './db'`,
+  ],
+  [
+    'a class whose source creates its table, and the table to which that refers',
+    {
+      'lock.ts': `${LEASE}
+export const SCHEMA = 'CREATE TABLE teams (id int PRIMARY KEY); CREATE TABLE leases ${COLUMNS.replace(')', ', team int REFERENCES teams)')}'`,
+    },
+    'CREATE TABLE teams',
+  ],
+  [
+    'a class that overwrites the row of the holder, which is for `fuzz` to report',
+    {
+      'lock.ts': LEASE.replace(' WHERE l.until < now()', ''),
+      'schema.sql': `CREATE TABLE leases ${COLUMNS}`,
+    },
+    'if (!value) return undefined',
+  ],
+  [
+    'the one of two locks that the project calls, and offers the other',
+    {
+      'lock.ts': `export const lockKeyFor = (name: string) => name.length
+export const withOldLock = (knex, work) => knex.transaction((trx) => trx.raw('SELECT pg_advisory_xact_lock(1)').then(() => work()))
+export const withNewLock = (knex, work) => knex.transaction((trx) => trx.raw('SELECT pg_advisory_xact_lock(2)').then(() => work()))`,
+      'app.ts': `import { withNewLock } from './lock'\nexport const run = (knex) => withNewLock(knex, async () => {})`,
+    },
+    'as in #withOldLock',
   ],
   [
     'a class whose method builds the statement for its table',
@@ -157,6 +187,29 @@ describe('new --real for a lock on PostgreSQL', () => {
     const { problem, text } = await create({ 'lock.ts': LEASE })
     expect(text).toContain('-- TODO: CREATE TABLE leases (…);')
     expect(problem).toContain('the table leases does not exist; create it with')
+  })
+
+  it.each([
+    ['migrations that do not load', 'migrations/1.sql', 'DROP TABLE users;'],
+    ['a script for psql', 'init.sql', '\\connect app\n'],
+  ])('asks for a dump, and copies no statement, from %s', async (_what, file, start) => {
+    const sql = `${start}CREATE TABLE leases ${COLUMNS}`
+    const { problem, text } = await create({ 'lock.ts': LEASE, [file]: sql })
+    expect(text).toContain('-- TODO: CREATE TABLE leases (…);')
+    expect(problem).toContain('a dump needs PGlite')
+  })
+
+  it('says that a query found no row, and leaves gaps for what no run could show', async () => {
+    const { problem, text } = await create({
+      'lock.ts': `export const lockSeat = async (pool, seat, guest) =>
+  (await pool.query('UPDATE seats SET guest = $2 WHERE id = $1 AND guest IS NULL', [seat, guest])).rowCount === 1
+export const unlockSeat = (pool, seat) => pool.query('UPDATE seats SET guest = NULL WHERE id = $1', [seat])`,
+      'schema.sql': 'CREATE TABLE seats (id serial PRIMARY KEY, guest text)',
+    })
+    expect(problem).toContain(`found no row in seats. If the lock needs one, add it with \`tables:`)
+    expect(text).toContain('-- TODO: INSERT INTO seats (…) VALUES (…);')
+    expect(text).toContain('const guest = TODO')
+    expect(text).toContain('unlockSeat(pool, seat)')
   })
 
   it('asks for the file with the lock in place of the client itself', async () => {

@@ -2,6 +2,7 @@
 
 import { InputError } from '../../engine/plan/errors.ts'
 import { commandLine } from '../../engine/plan/repeat.ts'
+import { isOrm } from '../../user-code/load/backend-clients.ts'
 import { kindOfModule } from '../../user-code/load/module-kind.ts'
 import { importsLocksim, isRealCode } from '../../user-code/load/real-code.ts'
 import { backendAdvice, backendOfPackage } from '../../user-code/modules/other-backends.ts'
@@ -35,11 +36,7 @@ export const refuseModule = ({ what, file }: Target, candidates: readonly Candid
 
 /** @throws InputError for the client of another backend than Redis, which is no lock or is not simulated, whether it is installed or not */
 export const refuseBackendClient = (what: string): void => {
-  if (
-    ['pg', 'postgres', 'typeorm', 'sequelize', 'kysely', 'drizzle-orm', '@prisma/client'].includes(
-      what,
-    )
-  ) {
+  if (what === 'pg' || what === 'postgres' || isOrm(what)) {
     throw new InputError(
       `${what} is a client of PostgreSQL, not a lock; name the file that takes the lock: ${commandLine(['new', '--real', './my-lock.ts'])}`,
     )

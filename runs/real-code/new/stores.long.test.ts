@@ -76,7 +76,7 @@ const advice = (store: string, model?: string): RegExp =>
     `Locks on ${store} are not simulated for real code yet${
       model === undefined
         ? ', and there is no built-in model of one. To write a model: npx locksim new my-lock'
-        : `. Built-in models?: ${model}.* Try: npx locksim run ${model} --scenario gc-pause`
+        : `. (?:Closest b|B)uilt-in models?: ${model}.*: npx locksim new my-lock --from ${model}`
     }$`,
   )
 
@@ -116,6 +116,32 @@ describe('new --real for a lock on another store', () => {
     expect(readdirSync(folder)).toEqual(['node_modules'])
   })
 
+  it.each([
+    ['@supabase/supabase-js', 'Supabase’s HTTP API'],
+    ['firebase-admin', 'Firestore'],
+    ['better-sqlite3', 'SQLite'],
+  ])('names the closest model for code that uses %s', async (name, store) => {
+    const folder = projectOf({
+      ...standIn(name, `exports.add = () => fetch('https://db.example/locks')`),
+      'lock.mjs': `import db from '${name}'\nexport const lock = (name) => db.add(name)`,
+    })
+    const create = newModule({ what: join(folder, 'lock.mjs') })
+    await expect(create).rejects.toThrow(advice(store, 'shedlock'))
+  })
+
+  it('lets the dependencies of the project decide if the client is an argument', async () => {
+    const create = (...names: readonly string[]) => {
+      const dependencies = Object.fromEntries(names.map((name) => [name, '*']))
+      const folder = projectOf({
+        'package.json': JSON.stringify({ dependencies }),
+        'lock.mjs': `export const lock = (pool, name) => pool.query('SELECT GET_LOCK(?, 0)', [name])`,
+      })
+      return newModule({ what: join(folder, 'lock.mjs') })
+    }
+    await expect(create('ioredis', 'mysql2')).rejects.toThrow(advice('MySQL', 'mysql-get-lock'))
+    expect((await create('pg', 'mysql2')).problem).toContain('npm install pg')
+  })
+
   it('leaves no file for code that locks with a folder', async () => {
     const folder = projectOf({
       'lock.mjs': `import fs from 'node:fs/promises'
@@ -143,6 +169,12 @@ describe('a module whose lock is on another store', () => {
     ['https://api/apis/coordination.k8s.io/v1/leases', 'Kubernetes', 'kubernetes-lease'],
   ])('is recognised by its request to %s', async (url, store, model) => {
     await expect(load('', `fetch('${url}')`)).rejects.toThrow(advice(store, model))
+  })
+
+  it('is advised a stub for an HTTP request only if it has another server', async () => {
+    const asking = `fetch('https://locks.example/a')`
+    await expect(load('', asking)).rejects.toThrow(/^(?!.*services).*an HTTP service.*--from/)
+    await expect(load(`import 'ioredis'`, asking)).rejects.toThrow('export const services')
   })
 
   it('is recognised by its port', async () => {

@@ -104,16 +104,16 @@ const bodyOf = (nodeProcess: NodeProcess, service: Service, asked: HttpRequest):
   },
 })
 
-const withoutService = ({ realm }: NodeProcess, request: HttpRequest): string => {
+const withoutService = ({ realm, environment }: NodeProcess, request: HttpRequest): string => {
   const { method, path, host } = request
   const sent = `sent ${method} ${path} to ${host}, but no service answers there`
   const remedy = `add \`export const services = { '${host}': (request) => ({ status: 200 }) }\` to its module`
   const backend = backendOfRequest(request)
   realm.usedOtherBackend ||= backend !== undefined
+  if (backend === undefined && environment.statesRequests === true) return `${sent}; ${remedy}`
+  const limit = backend ? backendAdvice(backend) : 'The lock itself must be on Redis or PostgreSQL'
   // Such a service would grant a lock to everybody.
-  return backend === undefined
-    ? `${sent}; ${remedy}`
-    : `${sent}. If the request is not part of the lock, ${remedy}. ${backendAdvice(backend)}`
+  return `${sent}. If the request is not part of the lock, ${remedy}. ${limit}`
 }
 
 const isLast = ({ headers }: HttpRequest | HttpResponse): boolean =>

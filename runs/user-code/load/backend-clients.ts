@@ -10,6 +10,10 @@ import { importsOf } from './imports.ts'
 export const isSimulated = (name: string): boolean =>
   /redis|valkey|redlock|^(?:@upstash\/lock|@vercel\/kv|pg|pg-pool|pg-promise|postgres)$/.test(name)
 
+/** Whether a package is a client that does not depend on the driver that it uses. */
+export const isOrm = (name: string): boolean =>
+  /^(?:@prisma\/client|knex|kysely|sequelize|typeorm|drizzle-orm)$/.test(name)
+
 /** The packages that a file imports, followed by those on which they and its own package depend. */
 export const packagesBehind = (
   file: string,

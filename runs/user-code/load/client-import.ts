@@ -11,8 +11,6 @@ import { InputError } from '../../engine/plan/errors.ts'
 import { definesModel } from './real-code.ts'
 import { findImport, isPath } from '../modules/resolve-import.ts'
 
-/** Clients that do not depend on the driver that they use. */
-const ORM = /^(?:@prisma\/client|knex|kysely|sequelize|typeorm|drizzle-orm)$/
 /** Parts of clients that cannot connect. */
 const NO_CLIENT = /[-/](?:errors|parser|commands|mock)$/
 const SOCKETS = /^(?:node:)?(?:net|tls)$/
@@ -28,8 +26,8 @@ const isClient = async (id: string, from: string): Promise<boolean> => {
   if (isBuiltin(id)) return SOCKETS.test(id) && !definesModel(from)
   const name = packageNameOf(id)
   if (id.startsWith('.') || NO_CLIENT.test(name) || needsLocksim(name, from)) return false
-  const { hasBackendClient } = await import('./backend-clients.ts')
-  return ORM.test(name) || hasBackendClient(from, [name])
+  const { hasBackendClient, isOrm } = await import('./backend-clients.ts')
+  return isOrm(name) || hasBackendClient(from, [name])
 }
 
 /** @throws InputError with the imports that lead from a module to the client of a server, if there are any */

@@ -9,6 +9,10 @@ export interface OtherBackend {
   readonly name: string
   /** Its client libraries, and much-used packages that bring their own. */
   readonly packages: readonly string[]
+  /** Clients that applications often have beside their lock. They count only if the lock does not run, and has no other client. */
+  readonly sidePackages?: readonly string[]
+  /** Whether its clients take SQL. */
+  readonly takesSql?: boolean
   readonly port?: number
   /** Matches the host and path of its HTTP requests. */
   readonly url?: RegExp
@@ -18,12 +22,25 @@ export interface OtherBackend {
   readonly service?: ServiceName
   /** If backends share a service: how the names of the models begin that are only for this one. */
   readonly prefix?: string
+  /** If it has no models of its own: those that work as most of its locks do. */
+  readonly closest?: readonly string[]
+}
+
+/** A record with the name of the lock, with and without an expiry. */
+const RECORD_LOCKS = ['shedlock', 'db-insert']
+
+/** Any server that answers HTTP requests. */
+export const HTTP_BACKEND: OtherBackend = {
+  name: 'an HTTP service',
+  packages: [],
+  closest: RECORD_LOCKS,
 }
 
 const BACKENDS: readonly OtherBackend[] = [
   {
     name: 'MySQL',
     packages: ['mysql2', 'mysql', 'mariadb'],
+    takesSql: true,
     port: 3306,
     service: 'sql',
     prefix: 'mysql-',
@@ -66,6 +83,27 @@ const BACKENDS: readonly OtherBackend[] = [
     prefix: 'kubernetes-',
   },
   {
+    name: 'Supabase’s HTTP API',
+    packages: [],
+    sidePackages: ['@supabase/supabase-js', '@supabase/postgrest-js', '@supabase/ssr'],
+    url: /^[^/]*\bsupabase\b[^/]*\/rest\/v1\//,
+    closest: RECORD_LOCKS,
+  },
+  {
+    name: 'Firestore',
+    packages: [],
+    sidePackages: ['@google-cloud/firestore', 'firebase-admin', 'firebase'],
+    url: /^firestore\.googleapis\.com\b/,
+    closest: RECORD_LOCKS,
+  },
+  {
+    name: 'SQLite',
+    packages: [],
+    sidePackages: ['better-sqlite3', 'sqlite3', 'sqlite', '@libsql/client', 'node:sqlite'],
+    takesSql: true,
+    closest: RECORD_LOCKS,
+  },
+  {
     name: 'the file system',
     packages: ['proper-lockfile', 'lockfile'],
     call: /called fs(?:\/promises)?\.(?:mkdir|open|writeFile|link|symlink)(?:Sync)?\(.*?\)/,
@@ -75,6 +113,10 @@ const BACKENDS: readonly OtherBackend[] = [
 /** The backend of which this package is a client. */
 export const backendOfPackage = (name: string): OtherBackend | undefined =>
   BACKENDS.find(({ packages }) => packages.includes(name))
+
+/** The same, but also for a client that applications often have beside their lock. */
+export const backendOfAnyPackage = (name: string): OtherBackend | undefined =>
+  backendOfPackage(name) ?? BACKENDS.find(({ sidePackages }) => sidePackages?.includes(name))
 
 /** The backend that usually listens at an endpoint such as `db:5432`. */
 export const backendAt = (endpoint: string): OtherBackend | undefined =>
@@ -106,8 +148,8 @@ const isNamedAfter = (model: string, { prefix }: OtherBackend): boolean =>
 
 /** The names of the built-in locks on a backend; those that are only for this backend come first. */
 const modelsOf = (backend: OtherBackend): readonly string[] => {
-  const { service } = backend
-  if (service === undefined) return []
+  const { service, closest = [] } = backend
+  if (service === undefined) return closest
   const names = algorithms
     .filter(({ needs, canary }) => service in needs && canary !== true)
     .map(({ name }) => name)
@@ -129,7 +171,8 @@ export const backendAdvice = (backend: OtherBackend): string => {
   }
   const more = models.length > MODELS_MAX ? ` and ${models.length - MODELS_MAX} more` : ''
   const named = `${models.length === 1 ? 'model' : 'models'}: ${models.slice(0, MODELS_MAX).join(', ')}${more}`
-  return `${limit}. Built-in ${named}. Try: ${commandLine(['run', first, '--scenario', 'gc-pause'])}`
+  const kind = backend.closest === undefined ? 'Built-in' : 'Closest built-in'
+  return `${limit}. ${kind} ${named}. To copy one and make it work as yours does: ${commandLine(['new', 'my-lock', '--from', first])}`
 }
 
 /** The message for a refused call, if the client of a backend made it. `packages` are those on the stack. */

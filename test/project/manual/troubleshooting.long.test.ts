@@ -175,6 +175,20 @@ const WRITTEN: Readonly<Record<string, NewCase>> = {
     edits: [[/export const locksim = \{[^]*?\n\}|$/, settings("env: { ROLE: 'worker' }")]],
   },
   'no public function of … took a lock': { source: 'export const sum = () => 1' },
+  'found no row': {
+    source: `import pg from 'pg'
+      const pool = new pg.Pool()
+      export const TABLE = 'CREATE TABLE seats (id text PRIMARY KEY, guest text)'
+      export const lock = async (id: string, guest: string) =>
+        (await pool.query('UPDATE seats SET guest = $2 WHERE id = $1 AND guest IS NULL', [id, guest])).rowCount
+      export const unlock = (id: string) => pool.query('UPDATE seats SET guest = NULL WHERE id = $1', [id])`,
+    edits: [
+      [/-- TODO.*/g, "INSERT INTO seats VALUES ('a')"],
+      [/id = TODO/g, "id = 'a'"],
+      [/guest = TODO/g, 'guest = crypto.randomUUID()'],
+      [/\(TODO/g, '(!value'],
+    ],
+  },
   'withLock threw': {
     source: `import type { Cache } from 'cache-manager'${wrapperOn('cache.store.raw', 'cache: Cache, ')}`,
     edits: [[/store: redis/g, 'store: { raw: redis }']],

@@ -36,8 +36,8 @@ export interface Slot {
   readonly name: string
   readonly type: 'string' | 'number' | 'bigint'
   readonly value: string | number
-  /** Where a marked value arrived; missing before that is measured. */
-  readonly role?: 'key' | 'owner' | 'lease' | 'other'
+  /** Where a marked value arrived; missing before that is measured. The user fills in a gap. */
+  readonly role?: 'key' | 'owner' | 'lease' | 'other' | 'gap'
   /** Whether only its name suggests that role. */
   readonly isByName?: boolean
   /** For a key: whether it takes the name of the lock. */
@@ -82,6 +82,8 @@ export interface ModuleDraft {
   readonly release?: Release | 'none'
   /** The lock, if the call takes several things. */
   readonly key?: string
+  /** Set if the user must complete it, perhaps with a row in a table. */
+  readonly gaps?: { readonly lacksRow: string | undefined }
 }
 
 /** `Locks.withLock`, as users name it. */

@@ -40,6 +40,7 @@ export const markFor = (type: Slot['type'], index: number): string | number =>
 
 /** @param isPerJob whether the name of the lock is in scope */
 const textOf = ({ type, value, role, takesName }: Slot, isPerJob: boolean): string => {
+  if (role === 'gap') return 'TODO'
   if (takesName === true) return isPerJob ? 'name' : `'lock'`
   if (role === 'owner')
     return type === 'string' ? 'crypto.randomUUID()' : 'Math.floor(Math.random() * 2 ** 31)'
@@ -114,10 +115,10 @@ export const slotArgument = (
     value: to.choose(`value of ${id}`, [first, ...others]),
   }
   to.slots.push(slot)
-  const real = callers && passedText(to, slot, callers)
+  const real = callers && slot.role !== 'gap' ? passedText(to, slot, callers) : undefined
   if (real !== undefined) return real
   const text = textOf(slot, job !== undefined)
-  if (slot.role !== 'owner' || job === undefined) return text
+  if ((slot.role !== 'owner' && slot.role !== 'gap') || job === undefined) return text
   const variable = to.unique(name)
   job.push(`const ${variable} = ${text}`)
   return variable

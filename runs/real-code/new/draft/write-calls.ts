@@ -218,7 +218,7 @@ export const writeCalls = (to: ModuleBuilder): WrittenCalls => {
   writeApplicationStart(to)
   const writer = new CallWriter(to)
   const { job, call, signals } = writer
-  const { form, refusal, release, opensTransaction, handle } = to.draft
+  const { form, refusal, release, opensTransaction, handle, gaps } = to.draft
   const releasing =
     typeof release === 'object'
       ? writer.callOf(release.member, release.given, release.isOfValue ? 'value' : undefined)
@@ -257,7 +257,7 @@ export const writeCalls = (to: ModuleBuilder): WrittenCalls => {
     return written('withLock', work, [(isEnclosed && to.enclosure?.(body)) || body])
   }
   if (form === 'wrapper') return written('withLock', work, [`return ${call}`])
-  const ending = ['release', `() => ${releasing ?? 'undefined'}`] as const
+  const ending = ['release', `() => ${releasing ?? (gaps ? 'TODO' : 'undefined')}`] as const
   const exported = (name: string, method: string): string =>
     `export const ${name} = (held«: { ${method}(): unknown }») => held.${method}()`
   if (signals === undefined) {

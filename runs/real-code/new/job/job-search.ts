@@ -51,7 +51,7 @@ export const runJob = (bench: Workbench, draft: JobDraft): TriedJob => {
   const [, host] = MISSING_HOST.exec(trial.problem ?? '') ?? []
   if (host !== undefined && !draft.hosts.includes(host) && bench.runs < 2 * RUNS_MAX)
     return runJob(bench, { ...draft, hosts: [...draft.hosts, host] })
-  if (bench.tables.addMissing(trial.serverErrors)) return runJob(bench, draft)
+  if (bench.tables.addMissing(trial.serverErrors, trial.problem)) return runJob(bench, draft)
   const usesSql =
     draft.usesSql === true || trial.requests.some(({ sent }) => isSqlQuery(sent?.body))
   return {
@@ -157,7 +157,7 @@ function* variantsOf(
 /** The search begins again with the dump. */
 const waitsForDump = ({ target, tables }: Workbench): boolean =>
   target.dump === undefined &&
-  ownWork(() => wantedDump(tables, undefined)) !== undefined &&
+  ownWork(() => wantedDump(tables)) !== undefined &&
   missingPglite(target.module) === undefined
 
 /** Returns the draft that came furthest. */

@@ -2,6 +2,7 @@
 
 import { INVARIANT_NODE } from '../../../engine/plan/lock-setup.ts'
 import { jobRequestsIn } from '../../../engine/requests/job-requests.ts'
+import type { JobRequest } from '../../../engine/requests/job-requests.ts'
 import { isPreparation, isSqlQuery } from '../../../engine/requests/sql-text.ts'
 import type { SqlQuery } from '../../../engine/requests/sql-text.ts'
 import type { JobTrial } from './job-trial.ts'
@@ -26,9 +27,11 @@ export interface UsedKey {
   readonly isTemporary: boolean
 }
 
+type SqlTrial = Pick<JobTrial, 'schema'> & { requests: readonly Pick<JobRequest, 'sent'>[] }
+
 const NAMES_TABLE = /\b(into|update|delete\s+from|from|join)\s+(?=(?:"?(\w+)"?\.)?"?(\w+))/gi
 
-export const usedTables = ({ requests, schema }: JobTrial): readonly UsedTable[] => {
+export const usedTables = ({ requests, schema }: SqlTrial): readonly UsedTable[] => {
   const uses = requests
     .map(({ sent }) => sent?.body)
     .filter(isSqlQuery)

@@ -1,6 +1,5 @@
 /** Writes the module for a job, and says what that job did in a trial run. */
 
-import { readCode } from '../../../files/read-text.ts'
 import { STORE } from '../../../engine/plan/lock-setup.ts'
 import { jobsIn } from '../../../engine/requests/job-requests.ts'
 import type { Target } from '../draft/draft.ts'
@@ -88,28 +87,13 @@ const suggestionsFor = (bench: Workbench, { draft, trial: plain }: TriedJob) => 
   }
 }
 
-const finishJob = (
-  bench: Workbench,
-  text: string,
-  guesses: readonly string[],
-  checked: Parameters<typeof finish>[3],
-): WrittenModule => {
-  const written = finish(bench, text, guesses, checked, [])
-  const marked = readCode(bench.target.module)
-    .split('\n')
-    .flatMap((code, index) =>
-      code.includes('TODO: ') ? { line: index + 1, code: code.trim() } : [],
-    )
-  return { ...written, toChange: [...written.toChange, ...marked] }
-}
-
 /** @throws InputError if the user has named no function of the file */
 export const writeJobModule = (target: Target): WrittenModule => {
   const bench = new Workbench(target)
   const alone = bench.around()
   if (alone.problem !== undefined) {
     if (target.chosen === undefined) throw unnamedJobError(target, [])
-    return finishJob(bench, jobSkeleton(target, alone), alone.guesses, {
+    return finish(bench, jobSkeleton(target, alone), alone.guesses, {
       steps: [],
       problem: alone.problem,
     })
@@ -157,7 +141,7 @@ export const writeJobModule = (target: Target): WrittenModule => {
     around.problem ??
     trial.problem ??
     (lacking && `the table ${lacking} does not exist, and the job hides that error`)
-  return finishJob(bench, text, guesses, {
+  return finish(bench, text, guesses, {
     steps: stepsOf(trial),
     problem,
     code: trial.code,

@@ -159,6 +159,11 @@ export const likelihoodOf = (candidate: Candidate): number => {
   )
 }
 
+/** A function that only builds a key is named like a lock, too, but it waits for nothing. */
+export const isSurelyLock = (one: Candidate): boolean =>
+  likelihoodOf(one) === 2 &&
+  (isAsync(one.called) || formOfCandidate(one) !== 'pair' || mentions(one, TAKES_LOCK))
+
 const FORMS: readonly ModuleDraft['form'][] = ['leader', 'wrapper', 'pair']
 
 /** A function comes before those that it calls, and one that runs the work before one that only acquires. */

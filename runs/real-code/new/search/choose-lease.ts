@@ -5,6 +5,7 @@ import { LEASE_MS } from '../draft/slots.ts'
 import { wordsIn } from '../source/signatures.ts'
 import { reachOf } from './candidates.ts'
 import { holdersWith } from './choose-handle.ts'
+import { withSlot } from './measure-slots.ts'
 import type { Workbench } from './workbench.ts'
 
 const LONGER = 12
@@ -16,14 +17,10 @@ export const chooseLease = (bench: Workbench, draft: ModuleDraft): ModuleDraft =
   const words = [...reachOf(draft.candidate)].flatMap(wordsIn)
   const hasTimer = words.includes('setInterval') || words.includes('setTimeout')
   if (lease === undefined || !hasTimer || draft.form === 'leader') return draft
-  const withLease = (slot: Slot): ModuleDraft => ({
-    ...draft,
-    slots: { ...draft.slots, [slot.id]: slot },
-  })
   const isRenewed = (slot: Slot): boolean => {
     const ms = Number(slot.value) * (slot.unitMs ?? 1)
     return (
-      holdersWith(bench, withLease(slot), {
+      holdersWith(bench, withSlot(draft, slot), {
         startMs: [0, 1.5 * ms],
         workMs: 1.5 * ms + LEASE_MS / 10,
       }) === 1
@@ -32,5 +29,5 @@ export const chooseLease = (bench: Workbench, draft: ModuleDraft): ModuleDraft =
   const longer = { ...lease, value: LONGER * Number(lease.value) }
   if (isRenewed(lease) || !isRenewed(longer)) return draft
   const condition = `\`${lease.name}\` is about ${longer.value}, which is made up; with ${lease.value}, the lease ends before its renewal`
-  return { ...withLease(longer), conditions: [...(draft.conditions ?? []), condition] }
+  return { ...withSlot(draft, longer), conditions: [...(draft.conditions ?? []), condition] }
 }

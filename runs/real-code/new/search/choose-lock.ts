@@ -6,8 +6,10 @@ import { sqlRunnerOf } from '../../adapter/backends/postgres/transaction-handles
 import { labelOf } from '../draft/draft.ts'
 import type { Candidate, ModuleDraft, Target } from '../draft/draft.ts'
 import { workOf } from '../draft/parameter-kind.ts'
-import { callersIn } from '../source/callers.ts'
+import { callersIn, flowOf } from '../source/callers.ts'
+import type { Located } from '../source/declarations.ts'
 import type { MemberReader } from '../source/member-reader.ts'
+import { ancestorsOf } from '../source/scopes.ts'
 import { isFunctionNode } from '../source/signatures.ts'
 import {
   candidatesAmong,
@@ -16,6 +18,7 @@ import {
   inTrialOrder,
   isAsync,
   isNamedLikeLock,
+  isSurelyLock,
   likelihoodOf,
   releaseCallsBack,
 } from './candidates.ts'
@@ -43,9 +46,6 @@ const RUNS_MAX = 70
 const READINGS_MAX = 16
 const OWNERS_MAX = 3
 
-const TWO_AT_ONCE =
-  'two clients had the lock at once in a run without faults, and the results of their calls look alike; test the result as your application does'
-
 /** Whether a candidate has this name, or belongs to an export of this name. */
 export const isNamed = (candidate: Candidate, name: string): boolean =>
   `.${labelOf(candidate)}.`.includes(`.${name}.`)
@@ -58,6 +58,16 @@ const isIgnoredByCaller = (target: Target, { candidate: { called } }: ModuleDraf
   return ownWork(() => callersIn(target, at).of(place, '').passed)
     .flatMap(({ origins }) => origins)
     .some(({ at: { node } }) => isFunctionNode(node) && node.params.length === 0)
+}
+
+/** The locks that the project calls, and not only from its other locks, come first. */
+const calledFirst = (target: Target, ordered: readonly Candidate[]): readonly Candidate[] => {
+  const locks = ordered.filter(isSurelyLock)
+  const isOutside = (call: Located): boolean =>
+    !locks.some(({ called }) => called.at && ancestorsOf(call).includes(called.at.node))
+  const isCalled = ({ called: { at } }: Candidate) =>
+    at && ownWork(() => flowOf(target).begin().callsOf(at, Infinity).some(isOutside))
+  return locks.length < 2 ? ordered : [...new Set([...locks.filter(isCalled), ...ordered])]
 }
 
 export class LockSearch {
@@ -82,7 +92,10 @@ export class LockSearch {
     const { chosen } = this.bench.target
     this.seen.push(...candidates)
     const named = candidates.filter((one) => chosen !== undefined && isNamed(one, chosen))
-    const ordered = inTrialOrder(named.length > 0 ? named : candidates)
+    const ordered = calledFirst(
+      this.bench.target,
+      inTrialOrder(named.length > 0 ? named : candidates),
+    )
     const best = Math.max(...ordered.map(likelihoodOf))
     for (const candidate of ordered) {
       // Beside a function that looks like a lock, one that merely sets a key is none.
@@ -222,19 +235,13 @@ export class LockSearch {
     const release = form === 'wrapper' || endsItself ? 'none' : findRelease(bench, tested, reader)
     const check = (draft: ModuleDraft): TriedCandidate => {
       bench.save(bench.write(draft).text)
-      return {
-        ...checkModule(
-          bench.target.module,
-          form === 'pair' && !endsItself && draft.release === release,
-        ),
-        draft,
-        locks: true,
-      }
+      const callsRelease = form === 'pair' && !endsItself && draft.release === release
+      return { ...checkModule(bench.target.module, callsRelease, !excludes), draft, locks: true }
     }
     const draft = withPassedRelease(bench, { ...tested, release })
     const [lock, ...more] = bench.run(draft).held
     const checked = check(draft)
-    if (!excludes) return { ...checked, problem: checked.problem ?? TWO_AT_ONCE }
+    if (!excludes) return checked
     // The module adds nothing to such a wrapper, so this is a defect for `fuzz` to report.
     if (checked.problem === NOBODY && form === 'wrapper' && isNamedLikeLock(candidate))
       return { ...checked, problem: undefined }

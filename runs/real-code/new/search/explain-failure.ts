@@ -8,7 +8,7 @@ import { isPackageFile } from '../../../user-code/modules/package-file.ts'
 import { theRealm } from '../../adapter/backends/index.ts'
 import { labelOf } from '../draft/draft.ts'
 import type { ModuleDraft } from '../draft/draft.ts'
-import { locksRow } from './get-running.ts'
+import { lacksTransaction } from './get-running.ts'
 import { tryModule } from './trial-run.ts'
 import type { Workbench } from './workbench.ts'
 
@@ -16,7 +16,8 @@ const THREW = /^(?:acquire|withLock) (?=threw )/
 
 /** What the call of a draft did instead of taking a lock. */
 export const whyNoLock = (bench: Workbench, draft: ModuleDraft): string => {
-  const { failure, requests, serverErrors, events, grants } = bench.run(draft)
+  const trial = bench.run(draft)
+  const { failure, requests, serverErrors, events, grants, lacksRow } = trial
   const { text, built } = bench.write(draft)
   const notes = events.flatMap((event) => (event.kind === 'note' ? event.text : []))
   const thrown = notes.find((note) => THREW.test(note))?.replace(THREW, '')
@@ -45,10 +46,10 @@ export const whyNoLock = (bench: Workbench, draft: ModuleDraft): string => {
     (name) => `locksim could not build \`${name}\`, and passed a stub`,
   )
   const row =
-    locksRow(bench.run(draft)) &&
-    error === undefined &&
-    `FOR UPDATE needs a transaction, and a row with the key 'lock': add an INSERT to \`tables\``
-  return [...parts, row, ...unbuilt, ...built.doubts].filter(Boolean).join('; ')
+    lacksRow !== undefined &&
+    `its last query found no row in ${lacksRow}. If the lock needs one, add it with \`tables: 'INSERT INTO ${lacksRow} …'\``
+  const transaction = lacksTransaction(trial) && !error && 'FOR UPDATE needs a transaction'
+  return [...parts, row, transaction, ...unbuilt, ...built.doubts].filter(Boolean).join('; ')
 }
 
 const FRAME = /^ +at (?:.*?\()?(?:async )?((?:[A-Z]:)?[\\/].*):(\d+):\d+\)?$/gm
@@ -95,12 +96,13 @@ export const withCause = (bench: Workbench, text: string, problem: string): stri
     : problem.replace(messageOf(told), (message) => message + place)
 }
 
-/** The lines of a module to look at: each is the first one that has one of these texts. */
+/** The lines of a module to look at: the first one with each of these texts, and all that are marked as gaps. */
 export const linesWith = (
   text: string,
   marks: readonly string[],
 ): readonly { line: number; code: string }[] => {
   const lines = text.split('\n').map((code, index) => ({ line: index + 1, code: code.trim() }))
   const code = lines.slice(lines.findIndex((one) => !one.code.startsWith('//')))
-  return [...new Set(marks.flatMap((mark) => code.find((one) => one.code.includes(mark)) ?? []))]
+  const blamed = marks.flatMap((mark) => code.find((one) => one.code.includes(mark)) ?? [])
+  return [...new Set([...blamed, ...code.filter((one) => /\bTODO\b/.test(one.code))])]
 }

@@ -2,6 +2,7 @@
 
 import type { AnyLock } from '#algorithms'
 import { SimulationError } from '#sim'
+import type { TraceEvent } from '#sim'
 import { relativeReference } from '../../../files/module-path.ts'
 import { loadRealLock } from '../../adapter/load-real-lock.ts'
 import { InputError } from '../../../engine/plan/errors.ts'
@@ -19,6 +20,20 @@ export interface CheckedModule extends Pick<InputError, 'code'> {
 export const NOBODY =
   'in a run without faults the lock was free and no client got it; does the call return or throw if the lock is taken, and does its release free it?'
 
+const TWO_AT_ONCE =
+  'two clients had the lock at once in a run without faults, and the results of their calls look alike; test the result as your application does'
+
+/** Whether a second client takes the lock on the servers from its holder. No test of a result could prevent that, so `fuzz` reports it. */
+const overwrites = (lock: AnyLock): boolean => {
+  const events: TraceEvent[] = []
+  const plan = { clients: 2, workload: { startMs: [0, 100], workMs: 5_000 }, horizonMs: 2_000 }
+  runTrial(new Runner(lock), plan, { record: (event) => void events.push(event) })
+  return events.some(
+    (one) =>
+      one.kind === 'service-revoked' && one.cause === 'request' && one.by?.client !== one.client,
+  )
+}
+
 const problemWith = (lock: AnyLock, callsRelease: boolean): string | undefined => {
   const flaw = lock.realCode?.notes.flaw
   if (callsRelease && flaw?.rule === 'release-frees' && lock.staysAfterRelease !== true)
@@ -35,11 +50,17 @@ const problemWith = (lock: AnyLock, callsRelease: boolean): string | undefined =
 /**
  * @param callsRelease whether the module calls the release itself. Then a lock that stays may be its mistake. Otherwise that is a defect
  *   of the lock, which `fuzz` reports
+ * @param admitsTwo whether a trial run had two holders
  */
-export const checkModule = (module: string, callsRelease: boolean): CheckedModule => {
+export const checkModule = (
+  module: string,
+  callsRelease: boolean,
+  admitsTwo = false,
+): CheckedModule => {
   try {
     const { lock } = loadRealLock(relativeReference(module), module)
-    return { steps: lock.steps ?? [], problem: problemWith(lock, callsRelease) }
+    const misread = admitsTwo && !overwrites(lock) ? TWO_AT_ONCE : undefined
+    return { steps: lock.steps ?? [], problem: problemWith(lock, callsRelease) ?? misread }
   } catch (error) {
     if (!(error instanceof InputError) && !(error instanceof SimulationError)) throw error
     return {

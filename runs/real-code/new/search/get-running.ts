@@ -7,14 +7,17 @@ import type { Trial } from './trial-run.ts'
 import type { Workbench } from './workbench.ts'
 
 /** How far a call came. `asked`: it sent the request of a lock, and went on without holding one. */
-export const PROGRESS = { failed: 0, loaded: 1, sent: 2, asked: 3, holds: 4 } as const
+export const PROGRESS = { failed: 0, loaded: 1, sent: 2, lacksRow: 3, asked: 4, holds: 5 } as const
 
 export const asksForLock = ({ requests }: Trial): boolean =>
   requests.some((request) => TAKES_LOCK.test(request))
 
 /** Such a lock holds nothing if its row is missing, which is not its fault. */
-export const locksRow = ({ requests }: Trial): boolean =>
+const locksRow = ({ requests }: Trial): boolean =>
   requests.some((request) => /\bfor\s+(?:no key\s+)?update\b/i.test(request))
+
+export const lacksTransaction = (trial: Trial): boolean =>
+  locksRow(trial) && !trial.requests.some((one) => /\b(?:begin|start transaction)\b/i.test(one))
 
 export const progressOf = (bench: Workbench, draft: ModuleDraft): number => {
   const trial = bench.run(draft)
@@ -28,6 +31,7 @@ export const progressOf = (bench: Workbench, draft: ModuleDraft): number => {
   if (held.length > 0 && !isDoubtful) return PROGRESS.holds
   if (asksForLock(trial) && !locksRow(trial) && grants.length > 0 && serverErrors.length === 0)
     return PROGRESS.asked
+  if (trial.lacksRow !== undefined && !lacksTransaction(trial)) return PROGRESS.lacksRow
   if (requests.length > 0) return PROGRESS.sent
   return events.length === 0 || events.some(({ kind }) => kind === 'crashed')
     ? PROGRESS.failed

@@ -4,7 +4,7 @@ import { storeOf } from '../draft/client-argument.ts'
 import { labelOf } from '../draft/draft.ts'
 import type { Candidate, ModuleDraft, Slot } from '../draft/draft.ts'
 import { inLanguage } from '../text.ts'
-import { encloses, likelihoodOf } from './candidates.ts'
+import { encloses, isSurelyLock, likelihoodOf } from './candidates.ts'
 import type { LockSearch } from './choose-lock.ts'
 import { usesTransaction } from './workbench.ts'
 import type { WrittenDraft } from './workbench.ts'
@@ -18,6 +18,8 @@ const UNITS: Readonly<Record<number, string>> = {
 const NAMES_MAX = 12
 
 const slotText = ({ name, role, value, unitMs = 1, isByName }: Slot): string => {
+  if (role === 'gap')
+    return `\`${name}\` is left to you: a key must match the row, an owner must be new.`
   if (isByName === true) return `\`${name}\` is taken for the ${role}; no run has shown that.`
   if (role === 'key') return `\`${name}\` is part of the key, so all clients use one value.`
   if (role === 'owner') return `\`${name}\` is the owner, so each call gets a new random id.`
@@ -72,9 +74,9 @@ export const guessesFor = (
   const nameOf = (one: Candidate): string =>
     one.siblings === candidate.siblings ? one.called.name : labelOf(one)
   const other = untested.find(
-    (one) => likelihoodOf(one) === 2 && !/^get(?!\w*Lock$)/.test(one.called.name),
+    (one) => isSurelyLock(one) && !/^get(?!\w*Lock$)/.test(one.called.name),
   )
-  const isTested = form === 'pair' && release !== undefined
+  const isTested = form === 'pair' && release !== undefined && draft.gaps === undefined
   return [
     `The module tests ${labelOf(candidate)}, called as ${calls.call}.`,
     ...search

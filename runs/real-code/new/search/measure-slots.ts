@@ -3,14 +3,15 @@
 import { SimulationError } from '#sim'
 import { InputError } from '../../../engine/plan/errors.ts'
 import type { ModuleDraft, Slot } from '../draft/draft.ts'
-import { LEASE_MS, markFor, OWNER } from '../draft/slots.ts'
+import { LEASE_MS, markFor, OWNER, quantityFor } from '../draft/slots.ts'
+import { RELEASE_NAME } from './candidates.ts'
 import type { Workbench } from './workbench.ts'
 
 const UNITS_MS = [1, 1_000, 60_000, 3_600_000]
 /** The number of a mark that no slot has. */
 const OTHER_MARK = 100
 
-const withSlot = (draft: ModuleDraft, slot: Slot): ModuleDraft => ({
+export const withSlot = (draft: ModuleDraft, slot: Slot): ModuleDraft => ({
   ...draft,
   slots: { ...draft.slots, [slot.id]: slot },
 })
@@ -93,7 +94,7 @@ export const measureNumbersAgain = (bench: Workbench, tested: ModuleDraft): Modu
     .reduce((draft, slot) => withSlot(draft, measured(bench, draft, slot)), tested)
 
 /** For a lock that does not run yet, only the names are left. The first string of the call is its key. */
-export const slotsByName = (bench: Workbench, draft: ModuleDraft): ModuleDraft => {
+const slotsByName = (bench: Workbench, draft: ModuleDraft): ModuleDraft => {
   const strings = bench.write(draft).built.slots.filter(({ type }) => type === 'string')
   const key = strings.find(({ id }) => id.startsWith(`${draft.candidate.owners.length}.`))
   return strings
@@ -105,4 +106,23 @@ export const slotsByName = (bench: Workbench, draft: ModuleDraft): ModuleDraft =
         : { role: 'key', takesName: true }),
     }))
     .reduce(withSlot, draft)
+}
+
+/** Without its row, not even the name of the lock fits as a key. Only durations and counts keep their values. */
+const slotsAsGaps = (bench: Workbench, draft: ModuleDraft): ModuleDraft =>
+  bench
+    .write(draft)
+    .built.slots.filter(({ name, type }) => type === 'string' || quantityFor(name) === undefined)
+    .reduce((one, slot) => withSlot(one, { ...slot, role: 'gap' }), draft)
+
+/** The draft for a call that has taken no lock. No run has shown what its result means, so that is left to the user. */
+export const withGaps = (bench: Workbench, tried: ModuleDraft): ModuleDraft => {
+  const { lacksRow } = bench.run(tried)
+  const draft = (lacksRow ? slotsAsGaps : slotsByName)(bench, { ...tried, gaps: { lacksRow } })
+  if (draft.form !== 'pair') return draft
+  const { passed } = bench.write(draft).built
+  const [member, other] = draft.candidate.siblings.filter(({ name }) => RELEASE_NAME.test(name))
+  const given = member?.parameters.map(({ name }) => passed.get(name) ?? 'TODO') ?? []
+  const release = member && !other && { release: { member, isOfValue: false, given } }
+  return { ...draft, refusal: 'TODO /* the lock was refused */', ...release }
 }

@@ -15,6 +15,9 @@ import { refusing, unobservedLock } from '../../adapter/observe.ts'
 import type { ModuleForm } from '../../adapter/real-lock.ts'
 import type { RealGrant } from '../../adapter/running-module.ts'
 import { isUpkeep } from '../../../engine/requests/message-rows.ts'
+import { sqlReplyOf } from '../../../engine/requests/sql-text.ts'
+import { sqlName } from '../job/schema.ts'
+import { usedTables } from '../job/used-data.ts'
 
 export interface TrialOptions extends CalmWorkload {
   /** Whether the second call in a process is observed, because the first one comes before the connection. */
@@ -35,6 +38,8 @@ export interface Trial {
   readonly requests: readonly string[]
   /** The errors with which the servers answered. */
   readonly serverErrors: readonly string[]
+  /** The table in which its last query found no row, if it holds nothing. */
+  readonly lacksRow?: string | undefined
   /** Why there was no grant. */
   readonly failure?: InputError
 }
@@ -50,6 +55,17 @@ export const serverErrorsIn = (events: readonly TraceEvent[]): readonly string[]
       (event.kind === 'reply-sent' && SERVER_ERROR.exec(JSON.stringify(event.body))) || []
     return text === undefined || text.includes('NOSCRIPT') ? [] : (JSON.parse(text) as string)
   })
+
+const lackingRowIn = (events: readonly TraceEvent[], schema: string): string | undefined => {
+  for (const reply of events.filter((one) => one.kind === 'reply-sent').toReversed()) {
+    const sent = events.find((one) => one.kind === 'request-sent' && one.message === reply.message)
+    const [used] = sent?.kind === 'request-sent' ? usedTables({ requests: [{ sent }], schema }) : []
+    if (used === undefined) continue
+    const end = sqlReplyOf(reply).answers?.findLast((one) => one.type === 'complete')
+    return /^(?:SELECT|UPDATE) 0$/.test(end?.tag ?? '') ? sqlName(used.table.id) : undefined
+  }
+  return undefined
+}
 
 const isHopeless = (events: readonly TraceEvent[]): boolean =>
   events.some(({ kind }) => kind === 'crashed') ||
@@ -116,6 +132,7 @@ const observeCall = (path: string, module: string, options: TrialOptions): Trial
     held,
     requests,
     serverErrors: serverErrorsIn(events),
+    lacksRow: held.length === 0 ? lackingRowIn(events, lock.tables) : undefined,
     ...(grants.length === 0 && { failure: calmFailure(path, calm, form) }),
   }
 }

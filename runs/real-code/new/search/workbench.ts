@@ -77,6 +77,7 @@ export class Workbench {
   }
 
   write(draft: ModuleDraft): WrittenDraft {
+    const { candidate, release, gaps } = draft
     const built = this.builderFor(draft)
     const calls = ownWork(() => writeCalls(built))
     const around = this.around(built)
@@ -99,7 +100,7 @@ export class Workbench {
         : []),
       ...(stays ? ['staysAfterRelease: true'] : []),
       ...ownWork(() =>
-        this.tables.settingFor([...reachOf(draft.candidate)], draft.release === undefined),
+        this.tables.settingFor([...reachOf(candidate)], !release || !!gaps, gaps?.lacksRow),
       ),
     ]
     return { built, calls, around, text: moduleText(built, calls, around, settings) }
@@ -122,6 +123,7 @@ export class Workbench {
     if (!this.trials.has(key)) this.runs++
     const trial = this.trials.get(key) ?? tryModule(this.target.module, all)
     this.trials.set(key, trial)
-    return this.tables.addMissing(trial.serverErrors) ? this.run(draft, options) : trial
+    const lacksTable = this.tables.addMissing(trial.serverErrors, trial.failure?.message)
+    return lacksTable ? this.run(draft, options) : trial
   }
 }

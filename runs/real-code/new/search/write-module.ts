@@ -3,7 +3,10 @@
 import { dirname } from 'node:path'
 import { relativeReference } from '../../../files/module-path.ts'
 import { didYouMean, InputError } from '../../../engine/plan/errors.ts'
+import { isPathReference } from '../../../engine/plan/reference.ts'
 import { ownWork } from '../../../engine/run/heartbeat.ts'
+import { refuseBackendOfProject } from '../../adapter/backend-error.ts'
+import { storeOf } from '../draft/client-argument.ts'
 import { labelOf } from '../draft/draft.ts'
 import type { Target } from '../draft/draft.ts'
 import { commentOn, skeletonText } from '../draft/module-text.ts'
@@ -19,7 +22,7 @@ import { checkModule } from './final-check.ts'
 import type { CheckedModule } from './final-check.ts'
 import { guessesFor } from './guesses.ts'
 import { linesWith, withCause } from './explain-failure.ts'
-import { slotsByName } from './measure-slots.ts'
+import { withGaps } from './measure-slots.ts'
 import { Workbench } from './workbench.ts'
 
 export interface WrittenModule extends CheckedModule {
@@ -30,15 +33,13 @@ export interface WrittenModule extends CheckedModule {
   readonly wantedDump?: WantedDump | undefined
 }
 
-const TODO = 'TODO'
-
 /** Saves the final text. `marks` are parts of the lines that are to blame for a problem. */
 export const finish = (
   bench: Workbench,
   code: string,
   guesses: readonly string[],
   checked: CheckedModule & { readonly usedTables?: readonly string[] },
-  marks: readonly string[],
+  marks: readonly string[] = [],
 ): WrittenModule => {
   const plain = (text: string): string => inLanguage(text, bench.target.typescript)
   const text = commentOn(guesses) + code
@@ -54,7 +55,9 @@ export const finish = (
     own === null ? checked.problem : checked.problem?.slice(path.length + own[0].length)
   const named = plain(code).split('\n')[Number(own?.[1]) - 1]?.trim()
   const toChange =
-    problem === undefined ? [] : linesWith(plain(text), named ? [named] : marks.map(plain))
+    problem === undefined && !bench.target.isJob
+      ? []
+      : linesWith(plain(text), named ? [named] : marks.map(plain))
   const wanted = ownWork(() => wantedDump(bench.tables, problem, checked.usedTables))
   return { steps, problem, code: checked.code, guesses, toChange, wantedDump: wanted }
 }
@@ -65,29 +68,25 @@ const finishAttempt = (
   search: LockSearch,
 ): WrittenModule => {
   const { locks } = attempt
-  const draft = locks ? attempt.draft : slotsByName(bench, attempt.draft)
+  const { what, file } = bench.target
+  const { text: tried, built } = bench.write(attempt.draft)
+  const sendsSql = built.client !== undefined || storeOf(bench.target) === 'sql'
+  if (!locks && isPathReference(what)) refuseBackendOfProject(what, file, sendsSql)
+  const draft = locks ? attempt.draft : withGaps(bench, attempt.draft)
   const written = bench.write(draft)
   const { text, calls, around } = written
   const problem =
-    around.problem ?? (locks ? attempt.problem : withCause(bench, text, `${attempt.problem}`))
+    around.problem ?? (locks ? attempt.problem : withCause(bench, tried, `${attempt.problem}`))
   // If locksim has refused the run, its message says what to change, and the call is right.
   const isRefused =
     !locks && around.problem === undefined && bench.run(attempt.draft).events.length === 0
   const calling = locks
     ? [calls.call, calls.releasing ?? calls.call]
     : ['tables: ', ...(isRefused ? [] : ['const lock = ', calls.call])]
-  const marks = text.includes(TODO)
-    ? [TODO]
-    : around.problem === undefined
-      ? calling
-      : ['export const locksim', ...calling]
-  return finish(
-    bench,
-    text,
-    guessesFor(draft, written, search, locks ? bench.run(draft).serverErrors : []),
-    { ...attempt, problem },
-    marks,
-  )
+  const blamed = around.problem === undefined ? calling : ['export const locksim', ...calling]
+  const guesses = guessesFor(draft, written, search, locks ? bench.run(draft).serverErrors : [])
+  const lacksSql = text.includes('-- TODO')
+  return finish(bench, text, guesses, { ...attempt, problem }, lacksSql ? [] : blamed)
 }
 
 /** @throws InputError if the file needs no module, or lacks the function that the user chose */
@@ -105,9 +104,9 @@ export const writeModule = (target: Target): WrittenModule => {
 
   const around = bench.around()
   const skeleton = skeletonText(target, around)
-  const giveUp = (problem: string, marks: readonly string[]) =>
+  const giveUp = (problem: string, marks?: readonly string[]) =>
     finish(bench, skeleton, around.guesses, { steps: [], problem }, marks)
-  if (around.problem !== undefined) return giveUp(around.problem, ['export const locksim', TODO])
+  if (around.problem !== undefined) return giveUp(around.problem, ['export const locksim'])
   const { reader, candidates } = bench.load()
   if (chosen === undefined && around.settings.length === 0) refuseModule(target, candidates)
 
@@ -120,9 +119,7 @@ export const writeModule = (target: Target): WrittenModule => {
   if (attempt !== undefined) return finishAttempt(bench, attempt, search)
   const names = seen.map(labelOf).join(', ') || 'none'
   if (chosen === undefined || seen.some((one) => isNamed(one, chosen)))
-    return giveUp(`no public function of ${what} took a lock in a trial run; it has ${names}`, [
-      TODO,
-    ])
+    return giveUp(`no public function of ${what} took a lock in a trial run; it has ${names}`)
   const similar = didYouMean(
     chosen,
     seen.map(({ called }) => called.name),

@@ -40,19 +40,15 @@ const forGap = (tables: LockTables, problem: string, used: readonly string[]) =>
     return lost === undefined ? [] : { table: lost.name, sources: [{ from: 'migrations', paths }] }
   })
 
-/** No migrations that load create a table. Statements that were picked from them will do for a lock that works. */
-const forMissing = (tables: LockTables, problem: string | undefined, isJob: boolean) =>
+/** No migrations that load create a table. Statements from the source will do if they load. */
+const forMissing = (tables: LockTables, problem: string) =>
   [...tables.missed.keys()].flatMap((table): WantedDump | [] => {
     const { migrations } = tables
     if (migrations.creating(table) !== undefined) return []
     const sourcesAt = (from: DumpSource['from'], paths: readonly string[]) =>
       paths.map((path) => ({ from, paths: [migrations.fromModule(path)] }))
-    const migrated = sourcesAt('migrations', migrations.naming(table))
     // They fail if they are from another database that the application once had.
-    if (tables.definitionOf(table) !== undefined && problem?.includes(TABLES_SQL) !== true)
-      return (problem !== undefined || isJob) && migrated.length > 0
-        ? { table, sources: migrated }
-        : []
+    if (tables.definitionOf(table) !== undefined && !problem.includes(TABLES_SQL)) return []
     const modelled = sourcesAt('prisma', migrations.prismaSchemas(table))
     const others =
       modelled.length > 0
@@ -60,7 +56,7 @@ const forMissing = (tables: LockTables, problem: string | undefined, isJob: bool
         : [tables.target.file, tables.target.module].some(usesOrm)
           ? [{ from: 'entities' as const, paths: [] }]
           : []
-    const sources = [...migrated, ...others]
+    const sources = [...sourcesAt('migrations', migrations.naming(table)), ...others]
     return sources.length > 0 ? { table, sources } : []
   })
 
@@ -70,7 +66,6 @@ const forMissing = (tables: LockTables, problem: string | undefined, isJob: bool
  */
 export const wantedDump = (
   tables: LockTables,
-  problem: string | undefined,
-  used?: readonly string[],
-): WantedDump | undefined =>
-  forGap(tables, problem ?? '', used ?? [])[0] ?? forMissing(tables, problem, used !== undefined)[0]
+  problem = '',
+  used: readonly string[] = [],
+): WantedDump | undefined => forGap(tables, problem, used)[0] ?? forMissing(tables, problem)[0]

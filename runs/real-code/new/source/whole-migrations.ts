@@ -16,6 +16,7 @@ import type { Target } from '../draft/draft.ts'
 
 const BUILT = /^(?:dist|build|coverage)$/i
 const OF_MIGRATIONS = /migrations?$/i
+const NUMBERED = /^V?\d+[._-]/
 const FOLDERS_DEEP = 6
 
 const filesIn = (folder: string, depth = FOLDERS_DEEP): readonly string[] =>
@@ -28,7 +29,7 @@ const filesIn = (folder: string, depth = FOLDERS_DEEP): readonly string[] =>
     })
 
 /** The dump of another module is left out: it may have only the entities of that module. */
-export const migrationsIn = (folder: string): readonly string[] =>
+const migrationsIn = (folder: string): readonly string[] =>
   filesIn(folder).filter((file) =>
     isSqlFile(file) ? !isDump(file) : isScript(file) && OF_MIGRATIONS.test(dirname(file)),
   )
@@ -36,7 +37,8 @@ export const migrationsIn = (folder: string): readonly string[] =>
 const folderOf = (file: string): readonly string[] => {
   const folder = dirname(file)
   if (['migration.sql', 'up.sql'].includes(basename(file))) return [dirname(folder)]
-  return OF_MIGRATIONS.test(folder) || existsSync(journalOf(folder)) ? [folder] : []
+  const isSeries = OF_MIGRATIONS.test(folder) || NUMBERED.test(basename(file))
+  return isSeries || existsSync(journalOf(folder)) ? [folder] : []
 }
 
 const load = (path: string): MigrationSession | undefined => {
@@ -58,16 +60,14 @@ export class WholeMigrations {
     this.target = target
   }
 
-  /** The folders whose migrations name a table. For a job, a single file such as `schema.sql` will do after them. */
+  /** The folders whose migrations name a table. After them, a single file such as `schema.sql` will do. */
   naming(table: string): readonly string[] {
     const known = this.found.get(table)
     if (known !== undefined) return known
     const files = this.folders()
       .flatMap(migrationsIn)
       .filter((file) => readCode(file).toLowerCase().includes(table))
-    const single = files.filter(
-      (file) => this.target.isJob && isSqlFile(file) && folderOf(file).length === 0,
-    )
+    const single = files.filter((file) => isSqlFile(file) && folderOf(file).length === 0)
     const paths = [...new Set([...files.flatMap(folderOf), ...single])]
     this.found.set(table, paths)
     return paths
