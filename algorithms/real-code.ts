@@ -74,6 +74,8 @@ export interface ObservedCode {
   readonly awaitedReplicas?: number | undefined
   /** Whether it can tell its holder that the lock is lost. */
   readonly takesLost?: boolean
+  /** Whether it declares that it ends its process when it may have lost the lock. */
+  readonly endsProcessOnLoss?: boolean
   /** Its lease, if that was measured by when another client can take the lock over. */
   readonly measuredLeaseMs?: number | undefined
   /** Whether its lease is the TTL of a key. */

@@ -1,4 +1,4 @@
-/** A lock that ends its own process, or whose release never returns, although nothing has gone wrong. */
+/** A lock that ends its own process, or whose release never returns, although nothing has gone wrong; or one that throws where no caller can catch it. */
 
 import type { FactEvent } from '#sim'
 import type { RunEnd, Witness } from './checker.ts'
@@ -12,19 +12,25 @@ const isExcuse = (fact: FactEvent): boolean =>
   (fact.kind === 'service-revoked' &&
     (fact.cause === 'expired' || (fact.by !== undefined && fact.by.client !== fact.client)))
 
+/** The errors of servers can be several sentences long. */
+export const briefReason = (why = ''): string => why.replace(/^(.{20,80})(?:[,.] .{40,}|\.$)/, '$1')
+
 const endedProcess = (facts: readonly FactEvent[]): Witness | undefined => {
-  const index = facts.findIndex((fact) => fact.kind === 'crashed' || isExcuse(fact))
-  const ended = facts[index]
-  if (ended?.kind !== 'crashed' || ended.why === undefined) return undefined
+  const first = facts.find((fact) => fact.kind === 'crashed' || isExcuse(fact))
+  const ended =
+    first?.kind === 'crashed' && first.why !== undefined
+      ? first
+      : facts.find((fact) => fact.kind === 'crashed' && fact.inBackground === true)
+  if (ended?.kind !== 'crashed') return undefined
   const asked = facts
-    .slice(0, index)
+    .slice(0, facts.indexOf(ended))
     .findLast(({ kind, node }) => kind === 'acquiring' && node === ended.node)
   return (
     asked && {
       events: [asked, ended],
       proof: [
         `${asked.node} asked for the lock at ${inMs(asked.atMs)}.`,
-        `Its own code ended its process at ${inMs(ended.atMs)}, without any fault: ${ended.why}.`,
+        `Its own code ended its process at ${inMs(ended.atMs)}, ${ended === first ? 'without any fault' : 'by an error that no caller can catch'}: ${briefReason(ended.why)}.`,
       ],
     }
   )

@@ -179,7 +179,8 @@ const checkProgress = (header: RunHeader, { facts: seen, holds }: SharedHistory)
  * If a live client asks and no live client is in its critical section, some client gets the lock within the bound, counted from the
  * end of the last fault. A client asks from `acquiring` on, through denials, until it gets the lock, crashes, withdraws or finishes. A live
  * client in its critical section may block the others for as long as it takes, even if it was told that it had lost the lock, unless its work hangs
- * without any fault. It is also violated if the lock ends its process, or a release never returns, without a fault, failed work or a lost hold. `boundMs` is
+ * without any fault. It is also violated if the lock ends its process, or a release never returns, without a fault, failed work or a lost hold, and if an
+ * error in one of its background tasks ends its process at any time. `boundMs` is
  * the longest such wait, `takeOverMs` the longest time from the crash of a holder to the next grant, counted from when a client asks. If work
  * is due at certain times, only one grant is expected for each of them, and the bound is longer by the time between two.
  */

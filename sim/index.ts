@@ -15,7 +15,13 @@ export type {
   StallPoints,
 } from './services/sql/client-requests.ts'
 export { redisKeysOf } from './services/redis/log-command.ts'
-export type { Caller, CodeWait, KeyAccess, ServerLog } from './services/server-log.ts'
+export type {
+  Caller,
+  CodeWait,
+  KeyAccess,
+  ServerLog,
+  UncaughtError,
+} from './services/server-log.ts'
 export { ERRORS as SQL_ERRORS } from './services/sql/statements.ts'
 export type { Statement as SqlStatement } from './services/sql/statements.ts'
 export type { Expression as SqlExpression, Where as SqlWhere } from './services/sql/values.ts'

@@ -4,6 +4,8 @@ import { countOf, operationCheckers, titleOf } from '#checkers'
 import type { GuaranteeName } from '#checkers'
 import { listOf } from '#sim'
 import { assumedOf, byNumbers, isAnswered } from '../explain/answer/answer.ts'
+import { hasLostTokens } from '../explain/answer/compare-answers.ts'
+import { failsComparison } from '../plans/systematic/profile.ts'
 import { leaseChangeNote } from '../explain/story/worsened.ts'
 import { newlyAccepted } from '../engine/run/accepted-limits.ts'
 import { isDefect, isOfAnyLease } from '../engine/endings/endings.ts'
@@ -87,7 +89,7 @@ export const whyWorse = (
   { tokens, profileChanges, operations }: DiffResult,
   worse: readonly FoundDifference[],
 ): string => {
-  const ofProfile = profileChanges.flatMap(({ weight, text }) => (weight === 'worse' ? text : []))
+  const ofProfile = profileChanges.filter(failsComparison).map(({ text }) => text)
   if (operations !== undefined && worse.length > 0)
     return [`it now has ${failuresText(namesIn(worse))}`, ...ofProfile].join('; ')
   const named = worse.flatMap(({ byName, ending }) =>
@@ -106,6 +108,14 @@ export const whyWorse = (
     ...ofProfile,
   ].join('; ')
 }
+
+/** Another lease fails a comparison, but is not worse by itself. */
+export const judgementOf = (result: DiffResult, worse: readonly FoundDifference[]): string =>
+  worse.length > 0 ||
+  hasLostTokens(result) ||
+  result.profileChanges.some(({ weight }) => weight === 'worse')
+    ? 'is worse than'
+    : 'needs a review, because it differs from'
 
 /** What happens in a difference: its defect or limit in words, or else its cause. */
 export const differenceText = ({ versions }: DiffResult, difference: FoundDifference): string =>
@@ -134,7 +144,7 @@ export const changeTexts = ({
   ].join('; ')
   return [
     ...(tokens === 'new' ? [ofTokens] : []),
-    ...profileChanges.flatMap(({ weight, text }) => (weight === 'worse' ? [] : text)),
+    ...profileChanges.flatMap((one) => (failsComparison(one) ? [] : one.text)),
     ...accepted,
     ...changes.map((one) => {
       if (one.worsened !== undefined) return leaseChangeNote(one.worsened)
@@ -172,7 +182,7 @@ const summaryOfRuns = ({
     : endingTexts(lists.better.flatMap(({ ending }) => ending?.name ?? [])).join(', or ')
   switch (exitCode) {
     case EXIT.broken: {
-      const conclusion = `is worse than ${names.before}: ${whyWorse(result, worse)}`
+      const conclusion = `${judgementOf(result, worse)} ${names.before}: ${whyWorse(result, worse)}`
       return { ...lists, exitCode, sign: signOfViolated(violated), conclusion }
     }
     case EXIT.inconclusive: {

@@ -211,6 +211,8 @@ export const FACTS = {
     losesDisk: v.exactOptional(flag),
     /** The reason, if the process ended by itself (a supervisor restarts it) or was stopped. */
     why: v.exactOptional(text),
+    /** Set if the reason is an error in a timer or a promise of the lock, which no caller could catch. */
+    inBackground: v.exactOptional(flag),
     /** How it ended, if it was asked to: within its grace period, or by SIGKILL. */
     stopped: v.exactOptional(v.picklist(['exited', 'killed'])),
   },

@@ -72,7 +72,7 @@ export interface Machine {
   mailbox<Message>(): Mailbox<Message>
   alarm(ring: () => void): MachineAlarm
   /** Ends the process, as an uncaught exception does. A supervisor restarts it, each time after a longer delay, unless it was asked to end. */
-  exit(why: string): Effect<void>
+  exit(why: string, inBackground?: boolean): Effect<void>
   /** Whether the process knows that it has got SIGTERM. */
   readonly isStopping: boolean
   /** Calls `told` when it does. */

@@ -41,6 +41,21 @@ export interface ServerLog {
   queues(job: Origin, what: string): void
   /** A call of real code begins to wait. The result is called when that wait ends. */
   awaits(job: Origin, wait: CodeWait): () => void
+  /** Real code sets a timer. `lines` are those of the user's code on the stack, the innermost first. */
+  timer(job: Origin, ms: number, lines: readonly string[]): (end: 'fired' | 'cleared') => void
+  /** An error in a background task of real code ends its process. */
+  uncaught(error: UncaughtError): void
+}
+
+/** An error that no caller could catch. */
+export interface UncaughtError {
+  /** The call that has started its task. */
+  readonly origin: Origin
+  readonly isRejection: boolean
+  /** The line of the user's code that has made the error. */
+  readonly madeAt: string | undefined
+  /** The line that has started the promise. */
+  readonly startedAt: string | undefined
 }
 
 /** The code that waits for the reply to a request. */

@@ -78,8 +78,9 @@ export class WorldMachine implements Machine {
     return this.world.alarm(this.node, 'monotonic', ring)
   }
 
-  exit(why: string): Effect<void> {
-    return new Effect(Op.act, 0, { send: () => this.world.exit(this.node, why) }, undefined)
+  exit(why: string, inBackground = false): Effect<void> {
+    const send = (): void => this.world.exit(this.node, why, inBackground)
+    return new Effect(Op.act, 0, { send }, undefined)
   }
 
   get isStopping(): boolean {

@@ -182,13 +182,13 @@ describe('diff', () => {
     })
   })
 
-  it('does not call a repair worse because of long work, and names another lease', async () => {
+  it('does not call a repair worse because of long work, and fails only for another lease', async () => {
     const blind = NO_RENEWAL.replace('redis.eval(RELEASE, 1, name, owner)', 'redis.del(name)')
     const { code, text } = await diffOf(blind, NO_RENEWAL.replace('10_000', '8_000'))
     expect(text).toMatch(
-      /no longer has a defect \(a request ends a lock that is not its own\).* the lease has changed from 10 s to 8 s/,
+      /needs a review.* the lease has changed from 10 s to 8 s.* no longer found: ✓ .*client-/,
     )
-    expect(code).toBe(0)
+    expect(code).toBe(1)
   })
 })
 

@@ -17,7 +17,7 @@ import { repeatPlan } from '../../user-code/load/defined-at.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { asRegression } from '../../explain/story/worsened.ts'
 import { isScripted } from '../../engine/plan/work.ts'
-import { whyWorse } from '../../output/diff-report.ts'
+import { judgementOf, whyWorse } from '../../output/diff-report.ts'
 import { isInWorkflow, withoutCommands } from '../../output/ci/workflow-commands.ts'
 import { INSTALLED_DOCS } from '../../output/text/answer-text.ts'
 import { commandAfter, plainStyle, printable } from '../../output/text/style.ts'
@@ -185,7 +185,7 @@ export const worseText = (worse: FoundDifference, failure: ShownFailure): string
 export const worseWithoutRunText = (result: DiffResult): string =>
   page(
     heading(
-      `${printable(result.versions.after.name)} is worse than the old version: ${whyWorse(result, [])}.`,
+      `${printable(result.versions.after.name)} ${judgementOf(result, [])} the old version: ${whyWorse(result, [])}.`,
     ),
   )
 

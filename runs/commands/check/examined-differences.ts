@@ -6,7 +6,7 @@ import { explainedBy } from '../../engine/endings/hold-readers.ts'
 import { demandOfKey, isCovered } from '../../explain/diagnosis/defect-keys.ts'
 import { defectsBeyond, EXAMINATION_EDITION, keysOf } from '../../explain/examine/examined.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
-import { placeChanges, profileChanges } from '../../plans/systematic/profile.ts'
+import { failsComparison, placeChanges, profileChanges } from '../../plans/systematic/profile.ts'
 import { explainViolation } from '../fuzz/smallest.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
@@ -91,12 +91,10 @@ export const compareExamination = (
   return {
     differences: [
       ...defects,
-      ...changes.flatMap(({ weight, text }) =>
-        weight === 'note' ? [] : difference('changed', undefined, text),
-      ),
+      ...changes.filter(failsComparison).map(({ text }) => difference('changed', undefined, text)),
     ],
     notes: [
-      ...changes.flatMap(({ weight, text }) => (weight === 'note' ? text : [])),
+      ...changes.flatMap((one) => (failsComparison(one) ? [] : one.text)),
       ...(record === undefined ? [] : newlyAccepted(record.accepts, algorithm.accepts)),
       ...(gone.length === 0
         ? []

@@ -95,7 +95,8 @@ export const compareWithRecord = (
   const { worse, changes, tokens } = compareAnswers(
     { findings: gone.map(named), tokens: tokensBy(fencing?.recorded) },
     { findings, accepts, tokens: tokensBy() },
-    { failsIfLimitHarmsStore: true },
+    // Only guarantees that the record does not have as violated are among the findings.
+    { hadSafeData: true },
   )
   const worseNames = worse.filter(({ guarantee }) => guarantee === undefined).map(comparedName)
   return {

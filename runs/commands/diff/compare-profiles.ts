@@ -9,6 +9,7 @@ import { placeChanges, profileChanges } from '../../plans/systematic/profile.ts'
 import type { ProfileChange } from '../../plans/systematic/profile.ts'
 import type { CampaignOptions } from '../fuzz/campaign.ts'
 import { given } from '../../engine/plan/defaults.ts'
+import { isTrusted } from '../../engine/plan/loaded.ts'
 import { hasFailure } from '../../explain/diagnosis/failing-run.ts'
 import { defectsOnlyIn } from '../../explain/examine/examined.ts'
 import { otherSide, SIDES } from './compare.ts'
@@ -67,5 +68,7 @@ export const comparedProfiles = (
       change.guarantee === 'progress' ||
       !isLiveness(change.guarantee) ||
       faults?.includes('crash') !== false
-    return isWanted && isAllowed ? change : { ...change, weight: 'note' }
+    // A built-in lock is another lock, and no edit, so it may well have another lease.
+    const isEdit = change.weight !== 'changed' || !isTrusted(versions.after)
+    return isWanted && isAllowed && isEdit ? change : { ...change, weight: 'note' }
   })

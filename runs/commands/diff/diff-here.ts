@@ -43,8 +43,13 @@ export const compareHere = (
 }
 
 /** Whether a group can show a regression of the new version. */
-export const mayBeWorse = ({ failing, ending, wasHidden = false }: SuspectGroup): boolean =>
-  failing === 'after' && !wasHidden && (ending === undefined || isRegression(ending))
+export const mayBeWorse = ({
+  failing,
+  ending,
+  wasHidden = false,
+  wasSafe = false,
+}: SuspectGroup): boolean =>
+  failing === 'after' && !wasHidden && (ending === undefined || wasSafe || isRegression(ending))
 
 /** The same as `diff`, but synchronous. It explains only the first thing that got worse. */
 export const worseHere = (versions: Versions, options: CountedOptions): DiffResult =>

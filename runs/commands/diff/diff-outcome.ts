@@ -8,6 +8,7 @@ import { compareAnswers, hasLostTokens, isAlike } from '../../explain/answer/com
 import { fencingOf } from '../../engine/plan/fencing.ts'
 import { parametersOf } from '../../engine/plan/resolve.ts'
 import type { ClassOverrides } from '../../plans/scenarios/index.ts'
+import { failsComparison } from '../../plans/systematic/profile.ts'
 import { guaranteesOf } from '../../engine/workloads/index.ts'
 import type { Side, Versions } from './compare.ts'
 import { decides, EXIT, isDoubtful } from '../../engine/run/outcome.ts'
@@ -45,6 +46,7 @@ export const sortedDifferences = (
   all: readonly FoundDifference[],
   versions: Versions,
   options: ClassOverrides = {},
+  hadSafeData = false,
 ): Pick<DiffResult, 'found' | 'changes' | 'tokens'> => {
   const answerOn = (side: Side) => {
     const lock = versions[side]
@@ -58,7 +60,10 @@ export const sortedDifferences = (
     }
   }
   const areOperations = isOperation(versions.after)
-  const compared = compareAnswers(answerOn('before'), answerOn('after'), { areOperations })
+  const compared = compareAnswers(answerOn('before'), answerOn('after'), {
+    areOperations,
+    hadSafeData,
+  })
   const { better, tokens } = compared
   // Any other regression also shows in situations, and its counterexample is smaller.
   const isExplained = compared.worse.some(({ worsened }) => worsened === undefined)
@@ -119,9 +124,9 @@ const gapsIn = ({ operations, sums: { after } }: DiffResult): readonly string[] 
   ]
 }
 
-/** Whether the new version has lost its tokens, or has a worse profile. */
+/** Whether the new version has lost its tokens, or has a profile that fails `check`, too. */
 export const isWorseWithoutRun = (result: DiffResult): boolean =>
-  hasLostTokens(result) || result.profileChanges.some(({ weight }) => weight === 'worse')
+  hasLostTokens(result) || result.profileChanges.some(failsComparison)
 
 /** The outcome of a comparison. */
 export interface DiffOutcome {

@@ -1,6 +1,6 @@
 /** What a comparison examines: the defects and limits of each version by name, and guarantees that only one version violated. */
 
-import { ENDING_NAMES, isRegression } from '../../engine/endings/endings.ts'
+import { ENDING_NAMES, isDefect, isRegression } from '../../engine/endings/endings.ts'
 import type { EndingName } from '../../engine/endings/endings.ts'
 import { compareFailures } from '../../explain/answer/compare-answers.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
@@ -45,6 +45,8 @@ export interface SuspectGroup {
   }
   /** For an operation: whether the other version has a race that may hide it. */
   readonly wasHidden?: boolean
+  /** Whether the old version kept the data safe, so that any new limit can be a regression. */
+  readonly wasSafe?: boolean
   /** The likeliest first. */
   readonly suspects: readonly Pick<Suspect, 'run' | 'guarantee'>[]
 }
@@ -88,6 +90,31 @@ type FailuresBySide = Readonly<Record<Side, readonly FailingRun[]>>
 /** What the fixed and the random runs of both versions have shown. */
 export interface DiffEvidence extends Comparison {
   readonly examined: Readonly<Record<Side, Examined>>
+}
+
+/** Whether no run of the old version has harmed the data. As in a record, long work and special settings do not count. */
+export const hadSafeData = ({ sums, examined }: Pick<DiffEvidence, 'sums' | 'examined'>): boolean =>
+  (sums.before.guarantees['exclusion/effect']?.counts.violated ?? 0) === 0 &&
+  [...examined.before.defects, ...examined.before.limits].every(
+    ({ guarantee, ending }) =>
+      guarantee !== 'exclusion/effect' || ending === 'long-work' || ending === 'setting',
+  )
+
+/** Whether a limit of the old version must not be called gone: the new one still shows it, or now ends its process, which hides the harm. */
+const mayRemain = (
+  { sums, examined }: DiffEvidence,
+  failures: FailuresBySide,
+  group: SuspectGroup,
+): boolean => {
+  const ending = group.ending ?? group.own?.ending
+  if (group.failing !== 'before' || ending === undefined || isDefect(ending)) return false
+  const ends = bySide(
+    (side) =>
+      sums[side].processEnded > 0 || typeof examined[side].profile?.endsProcess === 'string',
+  )
+  // Operations have one failure for each guarantee and fault.
+  const shown = group.ending === undefined ? [] : [...failures.after, ...examined.after.limits]
+  return (ends.after && !ends.before) || shown.some((one) => one.ending === ending)
 }
 
 const suspectsIn = (
@@ -136,8 +163,16 @@ const groupsOfEndings = (evidence: DiffEvidence, failures: FailuresBySide, faili
     const suspects = isRegression(ending)
       ? suspectsIn(evidence, failing, (one) => one.ending === ending)
       : []
+    const wasSafe = hadSafeData(evidence)
     return [
-      { failing, about: ending, ending, own: others === undefined ? own : undefined, suspects },
+      {
+        failing,
+        about: ending,
+        ending,
+        own: others === undefined ? own : undefined,
+        suspects,
+        wasSafe,
+      },
     ]
   })
 
@@ -182,7 +217,8 @@ export const suspectGroupsOf = (
     ...failingRunsIn(evidence.sums[side], (run) => planOf(run, side)),
     ...(asked === undefined ? evidence.examined[side].limits : []),
   ])
-  if (hasOwnPlans(versions)) return groupsByName(evidence, failures)
+  const isOpen = (group: SuspectGroup): boolean => !mayRemain(evidence, failures, group)
+  if (hasOwnPlans(versions)) return groupsByName(evidence, failures).filter(isOpen)
   return SIDES.flatMap((failing) => [
     ...(asked === undefined ? groupsOfFixedRuns(evidence, failing) : []),
     ...groupsOfEndings(evidence, failures, failing),
@@ -198,8 +234,10 @@ export const suspectGroupsOf = (
     ...(failing === 'after' ? groupsOfSituations(evidence) : []),
     // A requested guarantee is shown once, and a run that can be shrunk shows it best.
     ...(asked === undefined ? [] : groupsOfFixedRuns(evidence, failing)),
-  ]).filter(
-    ({ own, fixed, situations, suspects }) =>
-      (own ?? fixed ?? situations) !== undefined || suspects.length > 0,
-  )
+  ])
+    .filter(isOpen)
+    .filter(
+      ({ own, fixed, situations, suspects }) =>
+        (own ?? fixed ?? situations) !== undefined || suspects.length > 0,
+    )
 }

@@ -1,5 +1,6 @@
 /** The work of threads for `diff`: comparing runs, and explaining what only one version shows. */
 
+import { isOperation, isRealCode } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { isAsked } from '#checkers'
 import { advise } from '../../explain/answer/advise.ts'
@@ -32,6 +33,7 @@ import { sourceOf } from '../fuzz/campaign-options.ts'
 import type { WorkerTask } from '../fuzz/workers.ts'
 import { showing } from './contrast.ts'
 import { explainOwnFailure } from './operation-differences.ts'
+import { planForVersion } from './version-plan.ts'
 
 /** A defect, a limit or a violated guarantee of only one version, with the smallest plan that shows it. */
 export interface FoundDifference
@@ -154,9 +156,29 @@ const explainGroup = (
   return undefined
 }
 
+/** Whether the new version ends its own process in the counterexample of the old one. That hides the harm, and is no repair. */
+const isHiddenByExit = (
+  after: Runner,
+  { failing, counterexample }: FoundDifference,
+  options: CampaignOptions,
+): boolean => {
+  if (failing === 'after' || !isRealCode(after.algorithm) || isOperation(after.algorithm))
+    return false
+  const plan = planForVersion(after.algorithm, parsePlan(counterexample.plan), options)
+  return after
+    .run(plan, 'facts', { checkers: [] })
+    .facts.some(
+      (one) => one.kind === 'crashed' && one.why !== undefined && one.stopped === undefined,
+    )
+}
+
 /** Finds the first suspect of a group that is no coincidence. */
 export const explainTask: WorkerTask<GroupToExplain, FoundDifference | undefined> = {
   module: import.meta.url,
   name: 'explainTask',
-  work: (...given) => currentHost().guarded(() => explainGroup(...given)),
+  work: (after, group, others) =>
+    currentHost().guarded(() => {
+      const found = explainGroup(after, group, others)
+      return found && isHiddenByExit(after, found, group.options) ? undefined : found
+    }),
 }

@@ -21,7 +21,7 @@ import { campaignOptionsOf } from '../fuzz/campaign-options.ts'
 import { compareTask, explainTask } from './diff-tasks.ts'
 import type { FoundDifference } from './diff-tasks.ts'
 import { sortedDifferences } from './diff-outcome.ts'
-import { suspectGroupsOf } from './diff-suspects.ts'
+import { hadSafeData, suspectGroupsOf } from './diff-suspects.ts'
 import { examinedBy, inOrder, LOST_MAX, sumOfLost } from '../fuzz/schedule.ts'
 import { openWorkers, searchKeptOrFresh } from '../fuzz/workers.ts'
 import type { IsolateOption, Workers } from '../fuzz/workers.ts'
@@ -113,7 +113,7 @@ export const diffResultOf = (
       search: examined?.after.search,
       caveats: examined?.after.caveats,
     }),
-    ...sortedDifferences(found, versions, options),
+    ...sortedDifferences(found, versions, options, examined && hadSafeData({ sums, examined })),
     profileChanges: examined === undefined ? [] : comparedProfiles(versions, examined, options),
     undecided:
       operations || examined?.after.whyIncomplete === undefined ? [] : ['its systematic runs'],

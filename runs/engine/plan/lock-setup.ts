@@ -54,7 +54,7 @@ export interface MeasuredLock extends ObservedCode {
   /** Whether a model that cannot reach its servers keeps trying until its lease has ended, instead of giving up. */
   readonly triesToTheEnd?: boolean
   /**
-   * Whether a hold is meant to outlast its lease. `tries`: a holder keeps sending requests. Undefined
+   * Whether a hold is meant to outlast its lease. `tries`: a holder keeps sending requests, or has a timer for a renewal. Undefined
    * for schedulers and job queues, and for work that never ends.
    */
   readonly renewal: 'renews' | 'tries' | 'none' | undefined

@@ -2,7 +2,17 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { isRealCode } from '#algorithms'
-import type { Caller, CodeWait, Connection, FactEvent, KeyAccess, Reply, TraceEvent } from '#sim'
+import type {
+  Caller,
+  CodeWait,
+  Connection,
+  FactEvent,
+  KeyAccess,
+  Origin,
+  Reply,
+  TraceEvent,
+  UncaughtError,
+} from '#sim'
 import { CONNECTION_BREAKS } from '#sim'
 import { RACE_MS } from '../endings/hindrances.ts'
 import type { Plan } from '../plan/plan.ts'
@@ -46,6 +56,18 @@ export type LoggedWait = CodeWait & TracePosition & { readonly hold: string; unt
 /** A process of a node that has returned by itself. */
 export type ProcessEnd = TracePosition & Readonly<Record<'node' | 'name' | 'hold', string>>
 
+/** A timer that the user's code has set. Of an interval, it is the first period. */
+export interface LoggedTimer extends Pick<Origin, 'client' | 'hold' | 'activity'> {
+  readonly setMs: number
+  readonly ms: number
+  /** The lines of the user's code that led to it, the innermost first. */
+  readonly lines: readonly string[]
+  fired?: number
+  cleared?: number
+  /** What its job began to wait for in a client library when it fired. */
+  waitsFor?: string
+}
+
 export interface RequestLog extends TracedRun {
   /** What servers have sent to clients without being asked. */
   readonly pushes: readonly (TracePosition & { readonly node: string; readonly body: unknown })[]
@@ -59,6 +81,9 @@ export interface RequestLog extends TracedRun {
   readonly poolWaits: readonly PoolWait[]
   /** Where the calls of real code have waited, in that order. */
   readonly codeWaits: readonly LoggedWait[]
+  readonly timers: readonly LoggedTimer[]
+  /** The errors in background tasks that have ended a process of real code. */
+  readonly uncaught: readonly (UncaughtError & { readonly atMs: number })[]
   readonly indexOf: (fact: FactEvent) => number
 }
 
@@ -88,9 +113,12 @@ const collectNotes = () => {
   const states = new Map<string, LockState>()
   const poolWaits = new Map<string, PoolWait>()
   const processEnds: ProcessEnd[] = []
+  const timers: LoggedTimer[] = []
+  const uncaught: RequestLog['uncaught'][number][] = []
+  const nowMs = (): number => events.at(-1)?.atMs ?? 0
   const codeWaits: LoggedWait[] = []
   const betweenEvents = (): TracePosition => ({
-    atMs: events.at(-1)?.atMs ?? 0,
+    atMs: nowMs(),
     index: events.length - 0.5,
   })
   let sender: Pick<Notes, 'connection' | 'caller'> = {}
@@ -117,7 +145,15 @@ const collectNotes = () => {
     sends: (connection, caller) => void (sender = { connection, caller }),
     accessed: (request, access) => void all.get(request)?.accesses.push(access),
     waits: (request, blockers) => void Object.assign(all.get(request) ?? {}, { blockers }),
+    timer({ client, hold, activity }, ms, lines) {
+      const timer: LoggedTimer = { client, hold, activity, setMs: nowMs(), ms, lines }
+      timers.push(timer)
+      return (end) => void (timer[end] = nowMs())
+    },
+    uncaught: (error) => void uncaught.push({ ...error, atMs: nowMs() }),
     queues({ client }, what) {
+      for (const one of timers)
+        if (one.client === client && one.fired === nowMs()) one.waitsFor = what
       if (!poolWaits.has(client)) poolWaits.set(client, { ...betweenEvents(), client, what })
     },
     awaits({ hold }, wait) {
@@ -130,7 +166,7 @@ const collectNotes = () => {
         processEnds.push({ atMs, index: events.length - 0.5, node, name, hold })
     },
   }
-  return { events, all, poolWaits, codeWaits, processEnds, record, log }
+  return { events, all, poolWaits, codeWaits, processEnds, timers, uncaught, record, log }
 }
 
 /** A request that waits for its reply has made only those changes that name its hold. */
@@ -167,7 +203,15 @@ const asSeen = (text: string, { reply }: Notes, lock: AnyAlgorithm) => {
 /** Joins the traced requests of a run with the notes on them. */
 const logOf = (
   traced: TracedRun,
-  { events, all, poolWaits, codeWaits, processEnds }: ReturnType<typeof collectNotes>,
+  {
+    events,
+    all,
+    poolWaits,
+    codeWaits,
+    processEnds,
+    timers,
+    uncaught,
+  }: ReturnType<typeof collectNotes>,
   indices: ReadonlyMap<FactEvent, number>,
 ): RequestLog => {
   const { algorithm, idle, endedAtMs } = traced.result
@@ -210,6 +254,8 @@ const logOf = (
       one.kind === 'push-arrived' ? { atMs: one.atMs, node: one.node, body: one.body, index } : [],
     ),
     peerMessages,
+    timers,
+    uncaught,
     processEnds: isRealCode(algorithm) ? [] : processEnds,
     indexOf: (fact) => indices.get(fact) ?? 0,
   }

@@ -10,6 +10,7 @@ import type { Plan } from '../../engine/plan/plan.ts'
 import { effectOf } from '../../engine/requests/deciding-requests.ts'
 import { isRead } from '../../engine/requests/traced-requests.ts'
 import type { TracedRequest, TracedRun } from '../../engine/requests/traced-requests.ts'
+import { unsentRenewalIn } from '../../engine/requests/renewal-timer.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import type { LockSetup, MeasuredLock } from '../plan/lock-setup.ts'
@@ -24,11 +25,12 @@ export const LONG_WORK_LEASES = 3.5
 
 const EVENTS_MAX = 30_000
 
+const firstHolderIn = ({ facts }: Pick<TracedRun, 'facts'>) =>
+  [...holdRecordsAt(facts, Infinity).values()].find((one) => one.enteredMs !== undefined)
+
 /** What the first holder sends while it only waits for its work. */
 const whileWorking = ({ result, facts, requests }: TracedRun): readonly TracedRequest[] => {
-  const hold = [...holdRecordsAt(facts, Infinity).values()].find(
-    (one) => one.enteredMs !== undefined,
-  )
+  const hold = firstHolderIn({ facts })
   const { enteredMs = 0, releasingMs = Infinity } = hold ?? {}
   const untilMs = releasingMs - (result.algorithm.realCode?.observed.work?.ms ?? 0) - RACE_MS
   return requests.filter(
@@ -63,6 +65,29 @@ const triesToRenew = (runner: Runner, parameters: Plan['parameters'], leaseMs: n
     return idle.length === 0 ? shapes.length > 0 : new Set(shapes).size < shapes.length
   } catch (error) {
     // The runs that follow report it.
+    if (error instanceof SimulationError) return false
+    throw error
+  }
+}
+
+/** Whether a holder has a timer for a renewal, which is stopped inside its process. */
+const setsRenewalTimer = (runner: Runner, leaseMs: number): boolean => {
+  const workMs = 2 * leaseMs
+  const plan = trialPlan(runner.algorithm, {
+    clients: 1,
+    rounds: 1,
+    network: STEADY_NETWORK,
+    workload: { scripts: [[{ workMs }]] },
+    horizonMs: 2 * workMs,
+    eventsMax: EVENTS_MAX,
+  })
+  try {
+    const log = runner.run(plan, 'log', { checkers: [], until: ({ kind }) => kind === 'releasing' })
+    const hold = firstHolderIn(log)
+    return (
+      hold !== undefined && unsentRenewalIn(log, hold, hold.releasingMs ?? Infinity) !== undefined
+    )
+  } catch (error) {
     if (error instanceof SimulationError) return false
     throw error
   }
@@ -109,7 +134,9 @@ const measureRenewal = (runner: Runner, setup: LockSetup, given: Plan['parameter
   if (ttlMs === Infinity || lock.holdMaxMs !== undefined) return 'none'
   // Real code has had this trial while it was loaded.
   if (!isRealCode(lock) && keepsLongWork(runner, given, ttlMs)) return 'renews'
-  return triesToRenew(runner, given, ttlMs) ? 'tries' : 'none'
+  const tries =
+    triesToRenew(runner, given, ttlMs) || (isRealCode(lock) && setsRenewalTimer(runner, ttlMs))
+  return tries ? 'tries' : 'none'
 }
 
 /** The second client only keeps the run going. */

@@ -34,15 +34,15 @@ describe('a new version of a lock', () => {
     ['a limit as the price of a repair', [finding('never-expires')], finding('late'), false, false],
     ['a new limit that harms the store', [], finding('late'), false, true],
   ])(
-    'with %s is judged by one rule, with or without the option',
+    'with %s is judged by one rule, whether or not the data were safe',
     (_what, gone, added, ...expected) => {
-      const isWorse = (failsIfLimitHarmsStore: boolean): boolean =>
-        compareAnswers(answer(gone), answer([added]), { failsIfLimitHarmsStore }).worse.length > 0
+      const isWorse = (hadSafeData: boolean): boolean =>
+        compareAnswers(answer(gone), answer([added]), { hadSafeData }).worse.length > 0
       expect([false, true].map(isWorse)).toEqual(expected)
     },
   )
 
-  const rules = { failsIfLimitHarmsStore: false }
+  const rules = { hadSafeData: false }
 
   it('is no better for having the same defect with other plans', () => {
     const before = answer([finding('ends-other'), finding('never-expires')])

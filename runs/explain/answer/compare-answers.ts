@@ -76,15 +76,15 @@ export const hasLostTokens = ({ tokens }: { readonly tokens: TokenChange | undef
 interface ComparisonRules {
   /** Then a new limit is worse, too, unless it is accepted. */
   readonly areOperations?: boolean
-  /** For `check`, data that were safe must stay safe, unless a new limit is the price of a repair, such as a TTL. `diff` only names it. */
-  readonly failsIfLimitHarmsStore?: boolean
+  /** Whether the old version kept the data safe. They must stay so, unless a new limit is the price of a repair, such as a TTL. */
+  readonly hadSafeData?: boolean
 }
 
 /** What is worse in the new version, what is better, and what has only changed. */
 export const compareAnswers = <One extends OwnFinding>(
   before: VersionAnswer<One>,
   after: VersionAnswer<One>,
-  { failsIfLimitHarmsStore = false, areOperations = false }: ComparisonRules,
+  { hadSafeData = false, areOperations = false }: ComparisonRules,
 ) => {
   const isRepaired = before.findings.some(({ ending }) => isDefect(ending?.name))
   const isWorse = (one: One): boolean => {
@@ -97,7 +97,7 @@ export const compareAnswers = <One extends OwnFinding>(
     if (ending.name === 'cancelled' && isRepaired) return false
     if ((areOperations || isRegression(ending.name)) && !wasHidden) return true
     const harmsStore = explainedBy(guarantee as GuaranteeName) === 'exclusion/effect'
-    return failsIfLimitHarmsStore && harmsStore && !isRepaired
+    return hadSafeData && harmsStore && !isRepaired
   }
   // Both versions can have the same defect with different plans. That is no repair.
   const isShared = (one: One): boolean =>

@@ -42,7 +42,7 @@ import { findServerHint } from './server-hints.ts'
 const declarationText = (lock: AnyAlgorithm, { declaration }: Breach): string | undefined => {
   if (declaration === undefined) return undefined
   const { intent, inModel, inModule } = declaration
-  if (!isRealCode(lock)) return `If ${intent}, say so in the lock:\n${inModel}`
+  if (!isRealCode(lock)) return inModel && `If ${intent}, say so in the lock:\n${inModel}`
   return inModule && `If ${intent}, say so in the module:\nexport const locksim = { ${inModule} }`
 }
 
@@ -167,7 +167,7 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
         declaration:
           algorithm.realCode?.notes.undeclaredPermits ??
           // A cause shows that this is no intent.
-          (cause ? undefined : declarationText(algorithm, breach)),
+          (cause && cause.mayBeMeant !== true ? undefined : declarationText(algorithm, breach)),
       }),
       frames: framesOf(
         algorithm,

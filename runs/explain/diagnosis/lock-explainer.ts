@@ -227,6 +227,8 @@ const confirmed = (
     plan,
     looksLike,
   })
+  // No fault is a reason to throw where no caller can catch it.
+  if (looksLike.way === 'uncaught') return defect()
   const needed = limitIn(target, plan, looksLike)
   // A wrong clock, another leader and a setting of the servers are never over.
   if ((needed ?? 'evicted') === 'evicted' && isAfterFaults(target, plan)) return defect()
@@ -264,7 +266,8 @@ const confirmed = (
 const diagnose = (target: CheckTarget, plan: Plan): Diagnosis | undefined => {
   const { ending, landed } = observe(target, plan)
   if (ending === undefined) return undefined
-  if (needsUnlogged(target, plan)) return { ending: endingBy('unlogged'), plan, looksLike: ending }
+  if (ending.way !== 'uncaught' && needsUnlogged(target, plan))
+    return { ending: endingBy('unlogged'), plan, looksLike: ending }
   if (ending.name === 'stops-early') {
     // The signal is not to blame if the lock gives up its grant without it, too.
     const faults = plan.faults.filter(({ kind }) => faultKinds[kind].isSignal !== true)

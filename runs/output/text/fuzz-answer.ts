@@ -16,6 +16,7 @@ import { listed } from '../../engine/plan/wrap.ts'
 import { EXIT } from '../../engine/run/outcome.ts'
 import type { Sign } from '../verdict-signs.ts'
 import { incompleteTexts, runsText } from './fuzz-text.ts'
+import { renewingTexts } from './limits-text.ts'
 
 /** Whether the answer on a campaign is that it found limits and no defect. */
 export const hasOnlyLimits = ({ algorithm, answer, stopped }: AnsweredCampaign): boolean => {
@@ -72,7 +73,11 @@ export const acceptingTexts = (result: AnsweredCampaign): readonly string[] => {
 }
 
 /** The note on long work, if it is not among the findings. */
-export const longWorkNotes = ({ examination, answer }: AnsweredCampaign): readonly string[] => {
+export const longWorkNotes = ({
+  algorithm,
+  examination,
+  answer,
+}: AnsweredCampaign): readonly string[] => {
   const { lostAfterMs, firstLeaseMs, renewsAfterMs } = examination.profile ?? {}
   const isTold = answer.findings.some(
     (one) => isDefectFound(one) || one.ending?.name === 'long-work',
@@ -82,7 +87,10 @@ export const longWorkNotes = ({ examination, answer }: AnsweredCampaign): readon
   const after = roundedDuration(Math.min(lostAfterMs, (isPlainLease && firstLeaseMs) || Infinity))
   const advice = isPlainLease ? 'renew the lease' : 'is that intended?'
   return [
-    `note: without any fault, a job of more than ${after} loses the lock (long-work); ${advice}`,
+    [
+      `note: without any fault, a job of more than ${after} loses the lock (long-work); ${advice}`,
+      ...(isPlainLease ? renewingTexts(algorithm) : []),
+    ].join('. '),
   ]
 }
 

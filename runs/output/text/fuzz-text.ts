@@ -181,6 +181,16 @@ const causeOfRow = (
   return `${needs}; see --full`
 }
 
+const isOnlyExit = (
+  { answer }: AnsweredCampaign,
+  guarantee: string,
+  endings: readonly EndingName[],
+): boolean => {
+  const found = answer.findings.filter((one) => one.guarantee === guarantee)
+  const names = [...endings, ...found.map(({ ending }) => ending?.name)]
+  return names.length > 0 && names.every((name) => name === 'ends-process')
+}
+
 /** A campaign that has ended at its first find knows only the ending of that. */
 const dueWorkOf = ({ answer }: AnsweredCampaign, endings: readonly EndingName[]) => {
   const found = answer.findings.flatMap(
@@ -227,6 +237,7 @@ export const verdictRowsOfCampaign = ({
           isLimited: isLimited || excuse !== undefined,
           brokenAssumptions,
           dueWork: guarantee === 'once' ? dueWorkOf(result, endings) : undefined,
+          endsProcess: isOnlyExit(result, guarantee, endings),
           cause: causeOfRow(result, guarantee),
         }
       }),
@@ -294,6 +305,8 @@ export const endedLines = (
   style: Style,
   shown: 'reason' | 'run' | 'command',
 ): readonly string[] => {
+  // Its counterexample says more.
+  if (input.result.answer.findings.some(({ ending }) => ending?.way === 'uncaught')) return []
   const text = endedText(input.result, { isBrief: shown === 'reason' })
   if (text === undefined) return []
   return [...statement('failed', text, style), ...(shown === 'command' ? endedCommands(input) : [])]

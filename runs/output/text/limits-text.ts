@@ -1,6 +1,7 @@
 /** The limits of a lock on the first screen: what can still happen, what helps, and how to accept it. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import { isLiveness } from '#checkers'
 import type { GuaranteeName } from '#checkers'
 import type { Explanation } from '../../explain/answer/answer.ts'
@@ -9,6 +10,7 @@ import type { Repair } from '../../engine/endings/endings.ts'
 import { isDefect, isOnlyNamed } from '../../engine/endings/endings.ts'
 import { explainedBy } from '../../engine/endings/hold-readers.ts'
 import { endingText } from '../../engine/endings/limit-ways.ts'
+import { isTrusted } from '../../engine/plan/loaded.ts'
 import { printable } from '../../engine/plan/printable.ts'
 import { statement } from '../verdict-signs.ts'
 import { indented } from './style.ts'
@@ -43,6 +45,15 @@ const harmTo = ({ realCode }: AnyAlgorithm, { guarantee, ending }: FoundLimit): 
     : `It violates ${guarantee}, if`
 }
 
+/** Beside `long-work`: a renewal that never starts looks like none, unless the lock declares it. */
+export const renewingTexts = (lock: AnyAlgorithm): readonly string[] => {
+  if (isTrusted(lock) || lock.holdMaxMs !== undefined) return []
+  const setting = isRealCode(lock)
+    ? '`renews: true` in the export `locksim`'
+    : '`holdMaxMs: () => Infinity`'
+  return [`If it is meant to renew, state ${setting}.`]
+}
+
 const NO_TOKENS = 'Mails and payments need an idempotency key'
 
 /** What the repair with tokens means, for somebody who has not read the manual. */
@@ -63,6 +74,7 @@ const tokensText = ({ kind, options, brief, text, example }: Repair, docs: strin
 
 /** What the few words of the repairs leave out. */
 const noteLines = (
+  algorithm: AnyAlgorithm,
   limits: readonly FoundLimit[],
   docs: string,
   style: Style,
@@ -76,6 +88,9 @@ const noteLines = (
   const note = (text: string): readonly string[] => indented(2, text, style, style.paint.dim)
   return [
     ...[...new Set(prices)].flatMap(note),
+    ...(limits.some(({ ending }) => ending.name === 'long-work')
+      ? renewingTexts(algorithm).flatMap(note)
+      : []),
     ...(tokens === undefined ? [] : note(tokensText(tokens, docs))),
     ...(tokens?.example === undefined ? [] : [`  ${tokens.example}`]),
     ...(repairs.some(({ page }) => page === MANAGED)
@@ -110,6 +125,6 @@ export const limitLines = (
       ...statement('limited', harm, style),
       ...limits.filter((one) => harmOf(one) === harm).flatMap(linesOf),
     ]),
-    ...noteLines(limits, docs, style),
+    ...noteLines(algorithm, limits, docs, style),
   ]
 }

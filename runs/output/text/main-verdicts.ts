@@ -30,6 +30,8 @@ interface JudgedGuarantee {
   readonly brokenAssumptions?: readonly string[]
   /** For `once`, if it is known: `twice` if any due work was done twice, and otherwise `missed`. */
   readonly dueWork?: 'twice' | 'missed' | undefined
+  /** Set if it is violated only because the lock ends its own process, so that nobody may have waited. */
+  readonly endsProcess?: boolean
   /** What has violated it, if the report does not say that elsewhere. */
   readonly cause?: string | undefined
 }
@@ -119,6 +121,7 @@ const whatHappened = (input: MainVerdictsInput, name: string, worst: JudgedGuara
   if (verdict === 'violated') {
     if (name === 'invariant' && lock.kind === 'lock') return why ?? invariantFailure(worst)
     if (lock.allowsMisses === true && worst.dueWork === 'twice') return 'due work was done twice'
+    if (worst.endsProcess === true) return 'the lock ended its own process'
     const isSafe =
       guarantee === 'exclusion/belief' &&
       verdicts.some((one) => one.guarantee === 'exclusion/effect' && one.verdict === 'held') &&

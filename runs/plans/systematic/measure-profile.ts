@@ -220,6 +220,7 @@ export const measureProfile = (
     survivesMinority: survivesMinority(trace, times, voters),
     survivesRestart: survivesRestart(trace, times, setup),
     takesLost: measured.takesLost,
+    endsProcessOnLoss: measured.endsProcessOnLoss,
   })
   const patientMs = times.lasts
     ? affordableMs(trace, longWorkMs, (workMs) => ({ scripts: [[{ atMs: readyMs, workMs }]] }))

@@ -30,6 +30,8 @@ export const profileSchema = v.object({
   survivesRestart: v.exactOptional(v.boolean('true or false')),
   /** The error with which its own code ended a process in a systematic run; null if it never did. */
   endsProcess: v.exactOptional(v.nullable(v.string('a string, or null'))),
+  /** Set if its module declares that this is intended. */
+  endsProcessOnLoss: v.exactOptional(v.boolean('true or false')),
   /** Whether it can report a lost lock: by `me.lost`, `lost`, a signal, or as a leader. */
   takesLost: v.exactOptional(v.boolean('true or false')),
 })
@@ -43,11 +45,14 @@ const LEASE_TOLERANCE = 0.15
 /** How the profile of a new version differs. */
 export interface ProfileChange {
   readonly text: string
-  /** `worse` fails `check` and `diff`, `changed` only `check`. */
+  /** `changed` may be intended, but somebody has to look at it. */
   readonly weight: 'worse' | 'changed' | 'note'
   /** The guarantee that it endangers. */
   readonly guarantee: GuaranteeName
 }
+
+/** Whether a change fails `check` and `diff`. */
+export const failsComparison = ({ weight }: ProfileChange): boolean => weight !== 'note'
 
 type MeasuredMs = number | null | undefined
 
@@ -72,6 +77,8 @@ const deadHolderChange = (before: LockProfile, after: LockProfile): string | und
     ? `after a renewal, ${text} in time`
     : undefined
 }
+
+const ON_PURPOSE = ' (if that is intended, state `endsProcessOnLoss: true`)'
 
 /** What has changed, the worst first. */
 export const profileChanges = (
@@ -101,14 +108,16 @@ export const profileChanges = (
       forgets ? 'a second client now gets the lock when its servers restart' : undefined,
     ),
     ...change(
-      'changed',
+      'worse',
       needsAll
         ? 'nobody gets the lock any more while a minority of its servers is down'
         : undefined,
     ),
     ...change(
-      'changed',
-      isEnding ? `its own code now ends the process: ${after.endsProcess}` : undefined,
+      after.endsProcessOnLoss === true ? 'note' : 'worse',
+      isEnding
+        ? `its own code now ends the process: ${after.endsProcess}${after.endsProcessOnLoss === true ? '' : ON_PURPOSE}`
+        : undefined,
     ),
     ...change('changed', timeChange('the lease', before.firstLeaseMs, after.firstLeaseMs)),
     ...change(

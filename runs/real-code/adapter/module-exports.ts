@@ -42,10 +42,17 @@ export const settingsSchema = v.strictObject({
    */
   leaseMs: v.optional(v.pipe(v.number('a number of ms'), v.gtValue(0, 'more than 0 ms'))),
   /**
-   * Whether the lease is renewed while the lock is held. Set it to `false` if the lock sends
-   * requests during the work that are not meant to renew.
+   * Whether the lease is renewed while the lock is held. Set it to `true` if the lock is meant to
+   * renew, so that a renewal which never starts is a defect. Set it to `false` if its requests or
+   * timers during the work are not meant to renew.
    */
   renews: v.optional(v.boolean('true or false')),
+  /**
+   * Set it to `true` if the lock ends its process on purpose when it may have lost the lock, by
+   * `process.exit` or by an error that it throws in a timer. Otherwise such an error is a defect,
+   * and a new `process.exit` fails `check` and `diff`.
+   */
+  endsProcessOnLoss: v.optional(v.boolean('true or false')),
   /** Set it to `true` for a throttle, whose key is meant to stay after the release until it expires. */
   staysAfterRelease: v.optional(v.boolean('true or false')),
   /**

@@ -139,6 +139,7 @@ export const unobservedLock = (file: string, declared: Declared, base: Exported)
     place: keyPlace({ key, field, endpoints: [], voters: 0 }),
     leaseMs: declared.leaseMs ?? Infinity,
     renews: declared.renews ?? false,
+    endsProcessOnLoss: declared.endsProcessOnLoss,
     sharesProcess: declared.sharesProcess ?? true,
     claims: declared.claims.flatMap(({ guarantee, from }) =>
       membersOf(guarantee).map((name) => ({ guarantee: name, from })),

@@ -75,6 +75,8 @@ export interface RealLock {
   readonly flaw?: AnswerNotes['flaw']
   /** Whether it renews its lease. */
   readonly renews: boolean
+  /** Whether an error in one of its background tasks is meant to end the process. */
+  readonly endsProcessOnLoss?: boolean | undefined
   /** Whether clients on the same machine share a process. */
   readonly sharesProcess: boolean
   /** Whether it has a handler for SIGTERM; undefined until that is known. */
@@ -210,7 +212,18 @@ export const claimGrant = (
  * @param find finds the servers, if their endpoints are not known yet
  */
 export const realLock = (lock: RealLock, find = finderOf(lock)): AnyLock => {
-  const { name, file, functions, place, leaseMs, renews, claims, exportName, realm } = lock
+  const {
+    name,
+    file,
+    functions,
+    place,
+    leaseMs,
+    renews,
+    claims,
+    exportName,
+    realm,
+    endsProcessOnLoss,
+  } = lock
   const { mask } = secretsOf(file)
   const [watch] = usedServices(lock).flatMap((service) => lock.backends[service].watchReplies ?? [])
   const [hasToken, hasValidity] = [
@@ -218,7 +231,10 @@ export const realLock = (lock: RealLock, find = finderOf(lock)): AnyLock => {
     functions.has('validUntil'),
   ]
   const { readReplicas, ...servers } = serversOf(lock)
-  const { hooks, jobQueue, ...client } = lock.form.client({ file, exportName, find, realm }, lock)
+  const { hooks, jobQueue, ...client } = lock.form.client(
+    { file, exportName, find, realm, endsProcessOnLoss },
+    lock,
+  )
   const realCode: RealCode = {
     hooks: {
       mask,
@@ -233,6 +249,7 @@ export const realLock = (lock: RealLock, find = finderOf(lock)): AnyLock => {
       semaphore: lock.semaphore,
       jobQueue: lock.ofForm?.jobQueue ?? jobQueue,
       work: lock.observedWork,
+      ...(endsProcessOnLoss === true && { endsProcessOnLoss }),
       ...(readReplicas.length > 0 && { readReplicas }),
     },
     notes: {},

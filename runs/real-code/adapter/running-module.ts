@@ -34,7 +34,10 @@ export interface LoadWatch {
 }
 
 /** The module to run, and its servers. */
-export interface ProgramSource extends Pick<RealLock, 'file' | 'exportName' | 'realm'> {
+export interface ProgramSource extends Pick<
+  RealLock,
+  'file' | 'exportName' | 'realm' | 'endsProcessOnLoss'
+> {
   readonly find: ServerFinder
   readonly watch?: LoadWatch
   readonly statesRequests?: boolean
@@ -130,6 +133,7 @@ export function* startProgram(
       module: file,
       joinsReplies: me.job?.joinsReplies,
       statesRequests: source.statesRequests,
+      endsProcessOnLoss: source.endsProcessOnLoss,
       serviceOf: (host) => program.exports.services?.[host],
     },
     jobs,
@@ -142,6 +146,7 @@ export function* startProgram(
   nodeProcess.inbox.put({
     frame: { origin: me.origin() },
     run: () => {
+      if (machine.serverLog !== undefined) realm.keepFrames()
       if (program.waiting === undefined)
         program.exports = namedExports(realm.modules.loader().load(file), exportName) as Exports
       else loadAwaiting(program, source)

@@ -20,7 +20,7 @@ export const waiterFor = (
   done: (reply: Reply<unknown>) => void,
 ): Waiter => ({
   accepts: () => true,
-  fire: (_tag, reply) => nodeProcess.inbox.put({ frame, run: () => done(reply as Reply<unknown>) }),
+  fire: (_tag, reply) => nodeProcess.onSocketEvent(frame, () => done(reply as Reply<unknown>)),
 })
 
 /** The error that Node reports for a failed request or connection; undefined for a reply of the server. */
@@ -65,7 +65,7 @@ export const connect = (
   if (wire === undefined) throw new Error(`${name} has no protocol of its own`)
   if (wire.toDirectory) return connectToDirectory(nodeProcess, name, wire, onEvent)
   const { frame } = nodeProcess.realm
-  const onMail = (run: () => void): void => nodeProcess.inbox.put({ frame, run })
+  const onMail = (run: () => void): void => nodeProcess.onSocketEvent(frame, run)
   const socket = machine.socket(name, server, () => onMail(() => onEvent({ kind: 'end' })))
   const fail = (code: string): void => onEvent({ kind: 'error', code })
   const { jobs } = nodeProcess

@@ -75,6 +75,11 @@ export class Jobs {
     return this.latest.size > 1
   }
 
+  /** Whether a job has the lock, and has not begun to release it. */
+  get hasHolder(): boolean {
+    return this.holding.size > 0
+  }
+
   begin(origin: Origin): JobCall {
     const call = { frame: { origin }, hasAsked: false, sent: [], resumedBy: new Map(), waits: [] }
     this.calls.push(call)

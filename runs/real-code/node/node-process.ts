@@ -12,6 +12,7 @@ import type {
   Origin,
   Process,
   Runtime,
+  ServerLog,
   ServiceName,
 } from '#sim'
 import { POOL_CONNECTION } from '../../engine/endings/rules/work-ends.ts'
@@ -25,7 +26,13 @@ import type { Frame, Realm, RealmProcess } from './realm.ts'
 import { connect, joiningData } from './connect-socket.ts'
 import { connectToServices } from './send-http.ts'
 import type { Service } from './send-http.ts'
-import { followCode, withHiddenFrames } from './source-line.ts'
+import {
+  followCode,
+  ownLinesNow,
+  placeOfError,
+  placeText,
+  withHiddenFrames,
+} from './source-line.ts'
 import { connectToRest, isRestHost } from './upstash/connect-rest.ts'
 import type { DescribeWait, JobCall } from './jobs.ts'
 
@@ -45,6 +52,8 @@ export interface Task {
 interface Timer extends Task {
   readonly dueMs: number
   readonly endWait: EndWait | undefined
+  /** Set while a run is explained. */
+  readonly logEnd: ReturnType<ServerLog['timer']> | undefined
 }
 
 /** The server to which a connection leads. */
@@ -67,6 +76,8 @@ export interface ProcessEnvironment {
   readonly statesRequests?: boolean | undefined
   /** Whether replies that arrive together are one event of their socket. */
   readonly joinsReplies?: boolean | undefined
+  /** Whether an error in a background task is meant to end the process. */
+  readonly endsProcessOnLoss?: boolean | undefined
   /** The service that answers HTTP requests to this host. */
   serviceOf(host: string): Service | undefined
   /** The server with this name, or undefined. */
@@ -124,6 +135,8 @@ export class NodeProcess implements RealmProcess, Runtime {
   private steady = 0
   private isOver = false
   private isAbandoned = false
+  /** The timer whose callback is running. */
+  private firing: Timer | undefined
   /** Data of this process, which a restart loses. */
   private readonly own: Memory = new Map()
   private lineNow: ReturnType<typeof followCode> | undefined
@@ -210,13 +223,38 @@ export class NodeProcess implements RealmProcess, Runtime {
   }
 
   died(reason: unknown): void {
-    this.exit(firstLine(this.mask(wordsOf(reason))))
+    const { realm, environment } = this
+    const { frame } = realm.unhandled ?? this.firing ?? {}
+    const inBackground =
+      environment.endsProcessOnLoss !== true && frame !== undefined && this.isOfLock(frame)
+    const { serverLog } = environment.machine
+    if (inBackground && !this.isOver && serverLog !== undefined) {
+      const place = placeOfError(reason, (file) => realm.modules.isLoaded(file))
+      serverLog.uncaught({
+        origin: frame.origin,
+        isRejection: realm.unhandled !== undefined,
+        madeAt: place && placeText(environment.module, place),
+        startedAt: realm.unhandled?.line,
+      })
+    }
+    this.exit(firstLine(this.mask(wordsOf(reason))), inBackground)
   }
 
-  exit(why: string): void {
+  /** Whether the lock has started a task, and not its client library or the work. A process may also refuse to start without its servers. */
+  private isOfLock(frame: Frame): boolean {
+    if (frame.followsSocket === true) return false
+    const { activity } = frame.origin
+    return activity === 'opening' ? this.jobs.hasHolder : activity !== 'holding'
+  }
+
+  onSocketEvent(frame: Frame | undefined, run: () => void): void {
+    this.inbox.put({ frame: frame && { ...frame, followsSocket: true }, run })
+  }
+
+  exit(why: string, inBackground = false): void {
     if (this.isOver) return
     this.isOver = true
-    this.asked.push(() => this.environment.machine.exit(why))
+    this.asked.push(() => this.environment.machine.exit(why, inBackground))
   }
 
   /** Stops its event loop, while its machine goes on. */
@@ -247,16 +285,24 @@ export class NodeProcess implements RealmProcess, Runtime {
 
   setTimeout(ms: number, run: () => void, frame = this.realm.frame): Cancel {
     const endWait = this.waits?.setsTimer(frame?.origin, ms)
-    const timer = { dueMs: this.steady + ms, frame, run, endWait }
+    const timer = { dueMs: this.steady + ms, frame, run, endWait, logEnd: this.logTimer(ms, frame) }
     const { timers } = this
     let at = timers.length
     while (at > 0 && (timers[at - 1] as Timer).dueMs > timer.dueMs) at--
     timers.splice(at, 0, timer)
     return () => {
       const place = timers.indexOf(timer)
-      if (place >= 0) timers.splice(place, 1)
+      if (place >= 0) timers.splice(place, 1)[0]?.logEnd?.('cleared')
       endWait?.()
     }
+  }
+
+  private logTimer(ms: number, frame: Frame | undefined): Timer['logEnd'] {
+    const { machine, module } = this.environment
+    if (machine.serverLog === undefined || frame === undefined) return undefined
+    const places = ownLinesNow((file) => this.realm.modules.isLoaded(file))
+    const lines = places.map((place) => placeText(module, place))
+    return lines.length === 0 ? undefined : machine.serverLog.timer(frame.origin, ms, lines)
   }
 
   connect(peer: Peer, host: string, port: number, onEvent: (event: SocketEvent) => void): Pipe {
@@ -362,7 +408,8 @@ export class NodeProcess implements RealmProcess, Runtime {
     while ((timers[0]?.dueMs ?? Infinity) < this.steady + TICK_MS) {
       const timer = timers.shift() as Timer
       timer.endWait?.()
-      this.runTask(timer)
+      timer.logEnd?.('fired')
+      this.runTask(timer, timer)
     }
     this.runImmediates()
     for (const watcher of this.watchers) this.runTask(watcher)
@@ -376,13 +423,15 @@ export class NodeProcess implements RealmProcess, Runtime {
     }
   }
 
-  private runTask(task: Task): void {
+  private runTask(task: Task, timer?: Timer): void {
     const { environment, realm } = this
     if (environment.machine.isTraced) this.lineNow ??= followCode(environment.module, this.runTask)
     realm.lineNow = this.lineNow
     this.waits?.runs()
     this.jobs.task = task.frame?.origin
+    this.firing = timer
     realm.enter(this, task.frame, task.run)
+    this.firing = undefined
     // As in Node: all ticks, then all promises, until nothing is left.
     do {
       while (this.ticks.length > 0) {

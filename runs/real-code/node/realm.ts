@@ -42,6 +42,8 @@ export interface Frame extends AsyncContext {
   readonly origin: Origin
   /** The line of the user's code that last called a library. Known only while a full trace is recorded. */
   readonly line?: string | undefined
+  /** Set for what a client library does by itself after an event of its socket. */
+  readonly followsSocket?: true
 }
 
 /** A frame with the values of `AsyncLocalStorage` of another one. */
@@ -76,12 +78,15 @@ const ERROR_FRAMES = 12
 
 const FRAME = Symbol('frame')
 const HANDLED = Symbol('handled')
+const LINE = Symbol('line')
 const PARENT = Symbol('parent')
 const FOLLOWERS = Symbol('followers')
 
 /** A promise of the realm with our own data. */
 interface Watched extends Promise<unknown> {
   [FRAME]?: Frame | undefined
+  /** The line of the user's code that has made it. Known only while a full trace is recorded. */
+  [LINE]?: string | undefined
   /** `reported`: it has no handler, and the program was told of its rejection. */
   [HANDLED]?: boolean | 'reported'
   /** The promise that it follows, if that was pending. */
@@ -101,10 +106,6 @@ const leaveParent = (promise: Watched): void => {
   if (typeof parent[FOLLOWERS] === 'number' && --parent[FOLLOWERS] === 0) parent[HANDLED] = false
 }
 
-const markReported = (promise: Watched): void => {
-  promise[HANDLED] = 'reported'
-}
-
 const require = createRequire(import.meta.url)
 
 /** Runs all simulated processes of a thread, one at a time. A turn ends when the process has nothing left to do. */
@@ -121,6 +122,8 @@ export class Realm {
   private readonly errors: ErrorConstructor
   frame: Frame | undefined
   caller: Caller | undefined
+  /** Where the promise was made whose rejection is being reported to the program. */
+  unhandled: { readonly frame: Frame | undefined; readonly line: string | undefined } | undefined
   private running: RealmProcess | undefined
   /** Finds the current line of the user's code, if a trace needs it. */
   lineNow: (() => SourceLine | undefined) | undefined
@@ -434,26 +437,31 @@ export class Realm {
     const { lineNow } = this
     // These promises are locksim's own, so no stack is taken for them.
     this.lineNow = undefined
-    this.inside.rejected(lost, markReported)
+    this.inside.rejected(lost, (promise: Watched) => {
+      promise[HANDLED] = 'reported'
+      this.unhandled = { frame: promise[FRAME], line: promise[LINE] }
+    })
     this.lineNow = lineNow
     this.drain(running)
+    this.unhandled = undefined
     this.settled = []
   }
 
   /** Each promise keeps its own line, because requests may run in parallel, or begin only when they are awaited. */
-  private noteLine(): void {
+  private noteLine(): string | undefined {
     const { frame } = this
-    if (frame === undefined) return
+    if (frame === undefined) return undefined
     const line = this.lineNow?.()?.text
     // When a callback of the user has returned, its library goes on with the line that called it.
     const outer = this.lined?.inner === frame ? this.lined.outer : frame
     this.frame = line === undefined ? outer : { ...outer, line }
     this.lined = { inner: this.frame, outer }
+    return line
   }
 
   private made(promise: Watched, of: Watched | undefined): void {
     this.hasPromises = true
-    if (this.lineNow !== undefined) this.noteLine()
+    if (this.lineNow !== undefined) promise[LINE] = this.noteLine()
     promise[FRAME] = this.frame
     if (of === undefined) return
     if (of[HANDLED] === 'reported') this.handledLate.push(of)

@@ -23,6 +23,10 @@ export interface CodePlace {
 export const shownPath = (root: string, file: string): string =>
   relative(root, file).replaceAll(sep, '/')
 
+/** A place as a trace names it, relative to the folder of the module: `my-lock.ts:12`. */
+export const placeText = (module: string, { file, line }: CodePlace): string =>
+  `${shownPath(dirname(module), file)}:${line}`
+
 const cached = <Value>(valueOf: (file: string) => Value) => {
   const values = new Map<string, Value>()
   return (file: string): Value => {
@@ -107,6 +111,16 @@ export const lineOfProgram = (isOfProgram: (file: string) => boolean): string | 
   })
   const found = lines.find(({ file }) => !isPackageFile(file)) ?? lines[0]
   return found && `${found.file}, line ${found.line}`
+}
+
+/** The lines of the user's code on the current stack, the innermost first; none if a package is the innermost. */
+export const ownLinesNow = (isOfProgram: (file: string) => boolean): readonly CodePlace[] => {
+  const places = framesNow().flatMap((frame) => {
+    const file = fileOf(frame)
+    return file !== undefined && isOfProgram(file) ? { file, line: frame.getLineNumber() ?? 0 } : []
+  })
+  const own = places.filter(({ file }) => !isPackageFile(file))
+  return own[0] === places[0] ? own : []
 }
 
 /** The files of a program on the current stack, the innermost first. */

@@ -106,6 +106,8 @@ export const tokenList = {
 }
 
 export const ofPackage = {
+  // A refresh that fails also ends the process, which would be reported before the clock.
+  locksim: { permits: 2, endsProcessOnLoss: true },
   async acquire(name, lost) {
     const semaphore = new Semaphore(redis, name, 2, { acquireAttemptsLimit: 1, onLockLost: lost })
     return (await semaphore.tryAcquire()) && semaphore

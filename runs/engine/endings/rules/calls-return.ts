@@ -1,9 +1,19 @@
-/** calls-return: without a fault or failed work, a lock does not end its process, and its release returns. */
+/** calls-return: without a fault or failed work, a lock does not end its process, and its release returns; and it never throws in a background task. */
 
+import { briefReason } from '#checkers'
+import type { FactEvent } from '#sim'
 import { byTheEnd } from '../failed-run.ts'
 import { holdRecordsAt } from '../hold-records.ts'
 import { ownRequests } from './rule.ts'
 import type { Rule } from './rule.ts'
+
+const ON_PURPOSE = {
+  intent: 'the process is meant to end when the lock may be lost',
+  inModule: 'endsProcessOnLoss: true',
+}
+
+const mayLose = (fact: FactEvent): boolean =>
+  fact.kind === 'fault-began' || (fact.kind === 'service-revoked' && fact.cause === 'expired')
 
 export const callsReturn: Rule = {
   name: 'calls-return',
@@ -22,12 +32,16 @@ export const callsReturn: Rule = {
     if (first.kind !== 'acquiring' || last.kind !== 'crashed' || last.why === undefined)
       return undefined
     const stage = hold.releasingMs ? 'release' : hold.enteredMs === undefined ? 'acquire' : 'work'
-    const text = `its own code ends the process of ${hold.client}: ${last.why}`
+    const text = `its own code ends the process of ${hold.client}: ${briefReason(last.why)}`
     return {
       name: 'ends-process',
-      way: 'ends-process',
+      way: last.inBackground === true ? 'uncaught' : 'ends-process',
       ...ownRequests(hold, stage, last.atMs),
       text,
+      declaration:
+        stage === 'work' && facts.some((one) => one.atMs <= last.atMs && mayLose(one))
+          ? ON_PURPOSE
+          : undefined,
     }
   },
 }

@@ -13,7 +13,7 @@ import type { Broken, Rule } from './rule.ts'
 import { RACE_MS } from '../hindrances.ts'
 
 const NOT_RENEWING = {
-  intent: 'these requests are not meant to renew',
+  intent: 'the lock is not meant to renew',
   inModule: 'renews: false',
   inModel: 'holdMaxMs: () => <its lease>',
 }

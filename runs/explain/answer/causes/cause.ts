@@ -17,13 +17,15 @@ import type { LoggedRequest, RequestLog } from '../../../engine/requests/request
 interface FoundCause {
   readonly requests: readonly LoggedRequest[]
   /** The lines to show, if they are not those of the requests. */
-  readonly lines?: readonly string[] | undefined
+  readonly lines?: readonly (string | undefined)[] | undefined
   /** Each word of it comes from the log. */
   readonly fact: string
   /** Empty if a repair would be a guess. */
   readonly repairs: readonly Hint[]
   /** Set if the hint of the broken rule would mislead beside this cause. */
   readonly excludesHints?: true
+  /** Set if the code may still be meant that way, so that the declaration of the rule is offered. */
+  readonly mayBeMeant?: true
 }
 
 export type Cause = (suspect: SuspectHold) => FoundCause | undefined
@@ -94,8 +96,10 @@ export const suspectIn = (
 }
 
 /** How a sentence names a request: `DELETE (line 12)`. */
-export const nameOfRequest = ({ verb, line }: LoggedRequest): string =>
-  line === undefined ? verb : `${verb} (line ${lineNumber(line)})`
+export const nameOfRequest = ({ verb, line }: LoggedRequest): string => withLine(verb, line)
+
+export const withLine = (name: string, line: string | undefined): string =>
+  line === undefined ? name : `${name} (line ${lineNumber(line)})`
 
 /** Whether the caller of one request had its reply before the other was sent. */
 export const isSeenBefore = ({ seen }: LoggedRequest, { sent }: LoggedRequest): boolean =>

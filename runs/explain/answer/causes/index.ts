@@ -8,12 +8,15 @@ import { processEnded } from './process-ended.ts'
 import { sameValue } from './same-value.ts'
 import { staleRead } from './stale-read.ts'
 import { staysDisconnected } from './stays-disconnected.ts'
+import { uncaughtError } from './uncaught-error.ts'
+import { unsentRenewal } from './unsent-renewal.ts'
 import { waitCycle } from './wait-cycle.ts'
 import { wentOn } from './went-on.ts'
 import { wrongLease } from './wrong-lease.ts'
 
 /** The first one wins, so the earlier step of a hold comes first. */
 const CAUSES: readonly Cause[] = [
+  uncaughtError,
   waitCycle,
   processEnded,
   lostSwap,
@@ -22,6 +25,7 @@ const CAUSES: readonly Cause[] = [
   staleRead,
   blindWrite,
   wrongLease,
+  unsentRenewal,
   callHangs,
   staysDisconnected,
 ]

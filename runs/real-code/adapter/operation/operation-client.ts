@@ -1,17 +1,17 @@
 /** A process of a module that exports `job` and `invariant`. Values cross between processes as JSON. */
 
-import { basename, dirname } from 'node:path'
+import { basename } from 'node:path'
 import type { CallExport, ExportResult, OperationParts } from '#algorithms'
 import { readCode } from '../../../files/read-text.ts'
 import { withoutTraps } from '../../../user-code/traps/traps.ts'
-import { placeOfError, shownPath } from '../../node/source-line.ts'
+import { placeOfError, placeText } from '../../node/source-line.ts'
 import { callProgram, programFor } from '../running-module.ts'
 import type { ProgramSource } from '../running-module.ts'
 import { thrownText } from './thrown-text.ts'
 
 const resultOfError = (error: unknown, { file, realm }: ProgramSource): ExportResult => {
   const place = placeOfError(error, (one) => realm.modules.isLoaded(one))
-  const source = place && { source: `${shownPath(dirname(file), place.file)}:${place.line}` }
+  const source = place && { source: placeText(file, place) }
   return { hasReturned: false, text: thrownText(error, place), ...source }
 }
 
