@@ -102,6 +102,8 @@ export interface AnswerNotes {
   readonly undeclaredPermits?: string | undefined
   /** The name of its servers, such as `Redis`. */
   readonly backend?: string
+  /** The packages of the clients for those servers that it has loaded. */
+  readonly clients?: readonly string[]
   /** Who runs its servers, if their address shows that they have other settings. */
   readonly provider?: 'upstash' | undefined
   /** Whether its client waits for a dead server without a timeout. */

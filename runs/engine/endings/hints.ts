@@ -15,6 +15,9 @@ export const HINTS = {
   uniqueName:
     'let the INSERT decide: give the name of the lock a unique index, and count a conflict as a refusal',
   takeOnlyFree: 'write only if the lock is free or has expired (SET with NX, or a WHERE)',
+  clientOptions: (form: string) => `pass the options in the form that ${form}` as const,
+  keepAtStart:
+    'delete no locks when a process starts, because other processes may hold them; let the lock of a dead process expire instead',
   removeOnlyOwn: 'after a failed attempt, remove the lock only if it has your own owner value',
   expireOnlyOwn:
     'set the expiry only when the lock is taken, in the same step (SET with NX and PX)',

@@ -4,7 +4,7 @@ import type { Witness } from '#checkers'
 import { isPlainLock } from '../plan/lock-setup.ts'
 import { isScripted } from '../plan/work.ts'
 import type { FailedRun } from './failed-run.ts'
-import { hindrancesOf, leavesNoDeadConnection, RACE_MS } from './hindrances.ts'
+import { hindrancesOf, isDelay, leavesNoDeadConnection, RACE_MS } from './hindrances.ts'
 import { holdRecordsAt, isGranted, isWorking, withOwnGrant } from './hold-records.ts'
 import type { HoldRecord } from './hold-records.ts'
 import type { WayName } from './limit-ways.ts'
@@ -42,9 +42,17 @@ const blockerOf = (
   return name === undefined ? undefined : holdRecordsAt(facts, endMs).get(name)
 }
 
-/** Whether a fault held up a client between its request for the lock and its release. */
-export const wasHindered = (run: FailedRun, { client, askedMs, left }: HoldRecord): boolean =>
-  hindrancesOf(run, client, askedMs, left?.atMs ?? Infinity).length > 0
+/** A delay of at most this length leaves a client and its connections as they were. */
+const BRIEF_DELAY_MS = 1_000
+
+/** Whether a fault held up a client between its request for the lock and its release. A brief delay that was over before the release is no reason for that to fail. */
+export const wasHindered = (run: FailedRun, hold: HoldRecord): boolean => {
+  const { client, askedMs, releasingMs = -Infinity, left } = hold
+  return hindrancesOf(run, client, askedMs, left?.atMs ?? Infinity).some(
+    ({ fault, fromMs, toMs }) =>
+      !isDelay(fault) || toMs >= releasingMs || toMs - fromMs > BRIEF_DELAY_MS,
+  )
+}
 
 const excuseOf = (run: FailedRun, { blocker, endMs }: LongWait): WayName | undefined => {
   const { carrier } = run.measured

@@ -27,6 +27,8 @@ const wordsOf = (body: unknown): readonly unknown[] => {
     script = name,
   } = (body ?? {}) as Record<string, unknown>
   if (typeof op !== 'string') return [requestText(body)]
+  // The server keeps only the name of a command whose arguments it rejects.
+  if (op === 'wrong' && typeof name === 'string') return [name.toUpperCase(), '…']
   // One command with several fields or members.
   if (op === 'together' && Array.isArray(requests)) {
     const [first = [], ...more] = requests.map(wordsOf)

@@ -53,26 +53,51 @@ const statementAt = (lines: readonly string[], number: number, isExplained: bool
   }
 }
 
+const sourceAt = (lock: AnyAlgorithm, place = '') => {
+  const module = moduleOf(lock)
+  const [, file, number] = /^(.+):(\d+)$/.exec(place) ?? []
+  const source = module && file ? currentHost().readSource(module, file) : undefined
+  return source && { ...source, number: Number(number) }
+}
+
+/** A call may have a line for each argument. */
+const WHOLE_LINES_MAX = 16
+
+/** The whole call at a place without its comments, and the objects and arrays of its file that it names. Empty if there is no source. */
+export const callTextAt = (lock: AnyAlgorithm, place: string | undefined): string => {
+  const { lines: all = [], number = 0 } = sourceAt(lock, place) ?? {}
+  const lines = all.map((line) => line.replace(/(?:^|\s)\/\/.*|\/\*.*?\*\//g, ''))
+  const textFrom = (from: number, isUnfinished: (text: string) => boolean): string => {
+    let to = from + 1
+    while (to - from < WHOLE_LINES_MAX && isUnfinished(lines.slice(from, to).join(' '))) to++
+    return lines.slice(from, to).join(' ')
+  }
+  const call = textFrom(number - 1, isOpen)
+  const names: readonly string[] = call.match(/\w+/g) ?? []
+  const literals = lines.flatMap((line, at) => {
+    const [, name = ''] = /\b(?:const|let|var) (\w+)[^=]*= [{[]/.exec(line) ?? []
+    return names.includes(name) ? textFrom(at, (text) => !/[}\]]/.test(text)) : []
+  })
+  return [call, ...literals].join(' ')
+}
+
 /** `places` are lines as a trace names them, such as `lock.ts:12`. A built-in lock has no frames. */
 export const framesOf = (
   lock: AnyAlgorithm,
   places: readonly (string | undefined)[],
   { isExplained = true } = {},
-): readonly CodeFrame[] => {
-  const module = moduleOf(lock)
-  if (module === undefined) return []
-  return [...new Set(places)]
-    .flatMap((place = '') => {
-      const [, file, number] = /^(.+):(\d+)$/.exec(place) ?? []
-      const source = file === undefined ? undefined : currentHost().readSource(module, file)
-      const statement = statementAt(source?.lines ?? [], Number(number), isExplained)
+): readonly CodeFrame[] =>
+  [...new Set(places)]
+    .flatMap((place) => {
+      const source = sourceAt(lock, place)
+      if (source === undefined) return []
+      const statement = statementAt(source.lines, source.number, isExplained)
       const { lines } = statement
       const isReadable = lines.length > 0 && lines.every(({ length }) => length <= LENGTH_MAX)
-      if (source === undefined || !isReadable) return []
+      if (!isReadable) return []
       return {
         path: source.path,
         ...(lock.realCode ? maskedData(statement, lock.realCode.hooks.mask) : statement),
       }
     })
     .slice(-FRAMES_MAX)
-}

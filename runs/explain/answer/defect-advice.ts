@@ -123,7 +123,9 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
   const ofServer = findServerHint({ target, plan, ending, backend, requests })
   // A pooler explains any reply. Otherwise the deciding requests say more than the server.
   const isPooled = ofServer === HINTS.avoidPooler
-  const suspect = suspectIn(log, ending, breach, isWait)
+  const alone = { clients: 1, rounds: 3, parameters: plan.parameters }
+  const runAlone = () => runner.run(trialPlan(algorithm, alone), 'log', { checkers: [] })
+  const suspect = suspectIn(log, ending, breach, { isWait, runAlone })
   const cause = isPooled || WITHOUT_CAUSE.includes(ending.rule) ? undefined : firstCause(suspect)
   const hint = isPooled
     ? ofServer

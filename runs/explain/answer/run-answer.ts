@@ -26,11 +26,13 @@ import {
 import type { CauseAndHarm } from '../shrink/cause.ts'
 import { runForJobFacts } from '../shrink/necessary.ts'
 import { advise, nameAdvice } from './advise.ts'
-import { assumedOf, withRemedy } from './answer.ts'
+import { assumedOf, byNumbers, withRemedy } from './answer.ts'
 import type { Answer, Explanation } from './answer.ts'
 import { diagnose } from '../diagnosis/diagnose.ts'
 import { observe } from '../diagnosis/observe-run.ts'
-import { confirmFailure, runForFailures } from '../diagnosis/hold-failures.ts'
+import { countFaults } from '../diagnosis/failing-run.ts'
+import type { FailingRun } from '../diagnosis/failing-run.ts'
+import { confirmFailure, isSameMistake, runForFailures } from '../diagnosis/hold-failures.ts'
 
 /** A run that has ended, or a saved trace. */
 export interface RunToAnswer extends EndedRun {
@@ -69,15 +71,26 @@ const FAULTS_MAX = 8
 const isQuickToDiagnose = ({ clients, rounds, faults, workload }: Plan): boolean =>
   clients * rounds <= HOLDS_MAX && (faults.length <= FAULTS_MAX || isScripted({ workload }))
 
-/** The guarantees that a defect of the lock violates with this plan. One that the store has made harmless counts only in a systematic run. */
-const findDefective = (runner: Runner, plan: Plan): readonly GuaranteeName[] =>
+/** The defects that this plan shows: first the one that needs the fewest faults, then the earliest. One that the store has made harmless counts only in a systematic run. */
+const findDefects = (runner: Runner, plan: Plan): readonly FailingRun[] =>
   runForFailures(runner, plan)
-    .failures.filter(
-      (one) =>
-        (one.isDefectOnly !== true || isScripted(plan)) &&
-        isDefect(confirmFailure(runner, one)?.ending),
-    )
-    .map(({ guarantee }) => guarantee)
+    .failures.filter((one) => one.isDefectOnly !== true || isScripted(plan))
+    .flatMap((one) => confirmFailure(runner, one) ?? [])
+    .filter(({ ending }) => isDefect(ending))
+    .toSorted(byNumbers(({ diagnosis }) => [countFaults(diagnosis ?? { plan })]))
+
+/** The guarantee to explain instead of the usual one, if both show a defect and that mistake is worse. */
+const findWorseThanUsual = (runner: Runner, plan: Plan, outcome: Outcome): string | undefined => {
+  const usual = mainViolation(outcome)?.guarantee
+  const seen = runForFailures(runner, plan).failures.filter(({ ending }) => isDefect(ending))
+  if (seen.length < 2) return undefined
+  const defects = findDefects(runner, plan)
+  const [worst] = defects
+  const told = defects.find(({ guarantee }) => guarantee === usual)?.diagnosis
+  return told && worst?.diagnosis && !isSameMistake(told.ending, worst.diagnosis.ending)
+    ? worst.guarantee
+    : undefined
+}
 
 /** Whether only a defect would make the exit code 1, or a limit may hide that of a systematic run. */
 export const mayHideDefect = ({ broken, undocumented }: Outcome, plan: Plan): boolean =>
@@ -138,9 +151,18 @@ export const answerRun = (
     mayHideDefect(outcomeOf(setup.lock, run, asked), plan)
   const ofFinding =
     explained !== undefined && isDefect(known?.ending?.name) ? [explained] : undefined
-  const defective = isSuspect ? findDefective(quick, plan) : (ofFinding ?? run.defective)
+  const defective = isSuspect
+    ? findDefects(quick, plan).map(({ guarantee }) => guarantee)
+    : (ofFinding ?? run.defective)
   const outcome = outcomeOf(setup.lock, { ...run, defective }, asked)
-  const main = mainViolation(outcome, explained ?? (isScripted(plan) ? defective?.[0] : undefined))
+  const findWorst = (): string | undefined => {
+    if (isScripted(plan)) return defective?.[0]
+    const isOpen = effort === 'repair' && known === undefined && outcome.broken.length > 1
+    return quick && isOpen && !isOperation(quick.algorithm)
+      ? findWorseThanUsual(quick, plan, outcome)
+      : undefined
+  }
+  const main = mainViolation(outcome, explained ?? findWorst())
   const others = [...outcome.broken, ...outcome.undocumented].filter((one) => one !== main)
   const findings = (main === undefined ? [] : [main, ...others]).map((verdict) => {
     const guarantee = verdict.guarantee as GuaranteeName

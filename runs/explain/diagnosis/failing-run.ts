@@ -30,6 +30,10 @@ export interface FailingRun {
   readonly isDefectOnly?: boolean
 }
 
+/** A wrong clock counts as a fault. */
+export const countFaults = ({ plan }: Pick<FailingRun, 'plan'>): number =>
+  plan.faults.length + Object.keys(plan.clocks).length
+
 /** All that is compared of a failure. Its plan aims at the requests of one version, and means nothing for another. */
 export interface NamedFailure {
   readonly guarantee: string

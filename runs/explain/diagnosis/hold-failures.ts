@@ -12,6 +12,7 @@ import { isUnrecoverable } from '../shrink/unrecoverable.ts'
 import { checkersFor, workloadOf } from '../../engine/workloads/index.ts'
 import { diagnose, explainerOf } from './diagnose.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
+import type { Ending } from '../../engine/endings/endings.ts'
 import { isClaimed } from '../../engine/run/outcome.ts'
 import { measureLock } from '../../engine/runner/measure-lock.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
@@ -73,7 +74,25 @@ const countsHarmless = (runner: Runner, result: RunResult): boolean => {
   )
 }
 
-/** The failures of a run. `asked` is the guarantee that the user named, if any. */
+/** The same rule, broken in the same stage, is one mistake, whichever guarantees it violates. */
+export const isSameMistake = (one: Ending, other: Ending): boolean =>
+  one.rule === other.rule && one.breach?.stage === other.breach?.stage
+
+/** Puts the defects of a run in the order in which their mistakes happen, because a later one may only follow from the first. Limits keep their places. */
+const earliestFirst = <One extends { readonly seen: Ending }>(all: readonly One[]): One[] => {
+  const defects = all.filter(({ seen }) => isDefect(seen.name))
+  const beginOf = ({ seen }: One): number =>
+    Math.min(
+      Number.MAX_VALUE,
+      ...defects.flatMap((one) =>
+        isSameMistake(one.seen, seen) ? (one.seen.breach?.atMs ?? []) : [],
+      ),
+    )
+  const sorted = defects.toSorted((one, other) => beginOf(one) - beginOf(other))
+  return all.map((one) => sorted[defects.indexOf(one)] ?? one)
+}
+
+/** The failures of a run, the earliest mistake first. `asked` is the guarantee that the user named, if any. */
 export const failuresIn = (
   runner: Runner,
   result: RunResult,
@@ -82,13 +101,14 @@ export const failuresIn = (
 ): readonly FailingRun[] => {
   const { algorithm, plan, landed } = result
   if (isUnrecoverable(plan, landed)) return []
-  return answeringGuarantees(algorithm, asked, plan).flatMap((guarantee) => {
+  const all = answeringGuarantees(algorithm, asked, plan).flatMap((guarantee) => {
     const isHarmful = isAsked(guarantee, asked) || harmfulTo(algorithm).includes(guarantee)
     if (!isHarmful && !countsHarmless(runner, result)) return []
-    const ending = endingOf(runner, result, facts, guarantee)?.name
-    if (ending === undefined || !(isHarmful || isDefect(ending))) return []
-    return [{ guarantee, ending, plan, isDefectOnly: !isHarmful }]
+    const seen = endingOf(runner, result, facts, guarantee)
+    if (seen === undefined || !(isHarmful || isDefect(seen.name))) return []
+    return [{ guarantee, seen, isDefectOnly: !isHarmful }]
   })
+  return earliestFirst(all).map(({ seen, ...failure }) => ({ ...failure, ending: seen.name, plan }))
 }
 
 /**

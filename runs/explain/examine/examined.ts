@@ -9,6 +9,8 @@ import { isCovered } from '../diagnosis/defect-keys.ts'
 import type { LockProfile } from '../../plans/systematic/profile.ts'
 import type { JobTroubleName } from '../../engine/workloads/operation/job-troubles.ts'
 import type { PlanOptions } from '../../plans/random/draw.ts'
+import type { FixedRun } from '../../plans/systematic/search/fixed-run.ts'
+import { countFaults } from '../diagnosis/failing-run.ts'
 import type { FailingRun } from '../diagnosis/failing-run.ts'
 import type { SituationResults } from './situations.ts'
 import type { ExplorationSummary } from '../../plans/systematic/peers/summary.ts'
@@ -21,7 +23,7 @@ export interface ExamineOptions extends PlanOptions {
   readonly effort?: number | undefined
   /** The rank up to which a record or another version was searched. This search goes at least as far. */
   readonly throughRank?: number | undefined
-  /** Whether the first defect ends it. The profile is still measured. */
+  /** Whether it looks only for the simplest defect. The profile is still measured. */
   readonly endsAtDefect?: boolean
   /** Whether a limit makes the deeper runs needless, because any violation ends the command. */
   readonly wantsAnyViolation?: boolean
@@ -129,9 +131,6 @@ export const EXAMINATION_EDITION = 8
 
 export const NOT_EXAMINED: Examined = { runs: 0, cutOff: 0, defects: [], limits: [] }
 
-const countFaults = ({ plan }: FailingRun): number =>
-  plan.faults.length + Object.keys(plan.clocks).length
-
 const stageOf = ({ diagnosis }: FailingRun): number =>
   HOLD_STAGES.indexOf(diagnosis?.ending.breach?.stage ?? 'acquire')
 
@@ -143,6 +142,11 @@ export const simplestFirst = (failures: readonly FailingRun[]): readonly Failing
   failures.toSorted(
     (one, other) => countFaults(one) - countFaults(other) || stageOf(one) - stageOf(other),
   )
+
+/** Whether a run may show a defect that comes before this one: it has fewer faults, or it is a root without any and the defect is in a later stage. */
+export const mayComeBefore = (run: FixedRun, defect: FailingRun): boolean =>
+  countFaults(run) < countFaults(defect) ||
+  (countFaults(run) === 0 && run.depth === 0 && stageOf(defect) > 0)
 
 /** The defects that a lock with these keys lacks, one for each rule and stage. */
 export const defectsBeyond = (

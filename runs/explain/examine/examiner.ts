@@ -34,7 +34,7 @@ import { answeringCheckers, failuresIn } from '../diagnosis/hold-failures.ts'
 import { endingOf } from '../diagnosis/how-it-ended.ts'
 import { isCovered } from '../diagnosis/defect-keys.ts'
 import { aspectsIn } from './aspects.ts'
-import { ENDED_EARLY, keysOf } from './examined.ts'
+import { ENDED_EARLY, keysOf, mayComeBefore, simplestFirst } from './examined.ts'
 import type { Examined, ExamineOptions } from './examined.ts'
 import { slowHandOvers } from './hand-over.ts'
 import { isCompared, SituationLog } from './situations.ts'
@@ -109,6 +109,17 @@ export class Examiner implements RunExaminer {
     return endsAtDefect && hasDecidingFailure(this.algorithm, this.failures, accept)
   }
 
+  /** Whether it is over but for the first-level runs that may show a worse defect. Operations have their own order. */
+  private get seeksWorst(): boolean {
+    return this.isOver && !isOperation(this.algorithm)
+  }
+
+  private isNeedless(run: FixedRun): boolean {
+    if (!this.seeksWorst) return this.isOver
+    const [worst] = simplestFirst(this.failures.filter(({ ending }) => isDefect(ending)))
+    return worst === undefined || !mayComeBefore(run, worst)
+  }
+
   allows({ faults, clocks, services }: Plan): boolean {
     const { faults: asked, guarantee, service } = this.options
     const kinds = asked ?? [
@@ -129,7 +140,7 @@ export class Examiner implements RunExaminer {
     const { seeks, rank = 0 } = run
     const log = isCompared(run) ? this.situations : undefined
     const isKnown = seeks !== undefined && this.isShown(seeks, this.rivalsOf(run.plan))
-    if (this.isOver || (isKnown && log === undefined)) return undefined
+    if (this.isNeedless(run) || (isKnown && log === undefined)) return undefined
     if (this.runner.deadline.hasPassed()) {
       if (rank === 0) this.whyIncomplete ??= ENDED_EARLY
       if (rank === 0 && seeks !== undefined) this.missed.unfinished.add(seeks)
@@ -176,6 +187,7 @@ export class Examiner implements RunExaminer {
     let begun = 0
     const fits = (rank: number): boolean => {
       const budgets = rank <= throughRank ? BUDGETS_TO_COMPARE : rank === begun ? BUDGETS_MAX : 1
+      if (this.isOver) return rank === 0 && this.seeksWorst
       return (
         rank === 0 ||
         (this.goesDeeper &&
@@ -184,19 +196,20 @@ export class Examiner implements RunExaminer {
       )
     }
     let rank = frontier.nextRank
-    for (; rank !== undefined && !this.isOver && fits(rank); rank = frontier.nextRank) {
+    for (; rank !== undefined && fits(rank); rank = frontier.nextRank) {
       begun = rank
       frontier.playNext()
     }
     const open = (limits: ReadonlySet<EndingName>) =>
       [...limits].filter((one) => !this.isShown(one))
     const kept = withoutShadowed(failures)
+    const defects = kept.filter(({ ending }) => isDefect(ending))
     return {
       runs: counts.runs,
       cutOff: counts.cutOff,
       verdicts: this.verdicts,
       tookEffect: this.tookEffect,
-      defects: kept.filter(({ ending }) => isDefect(ending)),
+      defects: this.seeksWorst ? simplestFirst(defects).slice(0, 1) : defects,
       limits: kept.filter(({ ending }) => !isDefect(ending)),
       unprobed: open(missed.unprobed),
       unfinished: open(missed.unfinished),
@@ -279,7 +292,7 @@ export class Examiner implements RunExaminer {
       sought.map(({ failure }) => failure.guarantee),
     )
     return sought
-      .map((one) => this.confirm({ ...one.failure, ...(rank > 0 && { rank }) }, one.done))
+      .map((one) => this.confirm({ ...one.failure, ...(rank > 0 && { rank }) }, one.done, run))
       .includes(true)
   }
 
@@ -335,10 +348,10 @@ export class Examiner implements RunExaminer {
   }
 
   /** Keeps a new failure under the name that it has after its plan is reduced. Returns whether it is a defect. */
-  private confirm(failure: FailingRun, { result, facts }: RunWithFacts): boolean {
+  private confirm(failure: FailingRun, { result, facts }: RunWithFacts, run: FixedRun): boolean {
     const { guarantee, plan, rank, isDefectOnly = false } = failure
     const seen = endingOf(this.runner, result, facts, guarantee)
-    if (this.isOver || seen === undefined) return false
+    if (this.isNeedless(run) || seen === undefined) return false
     if (this.isKnown(this.named(failure, seen, plan))) return isDefect(seen.name)
     if (rank !== undefined) {
       const look = `${guarantee} ${seen.way} ${plan.faults.map(({ kind }) => kind).join()}`

@@ -34,7 +34,7 @@ import { conclusion, conclusionText } from './conclusion.ts'
 import { evictionNotes } from './eviction-note.ts'
 import type { ConclusionInput } from './conclusion.ts'
 import { profileLines } from './profile-text.ts'
-import { hanging, indented, pageOf } from './style.ts'
+import { commandAfter, hanging, indented, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 import { coveredRows } from './operation-text.ts'
 import { listed } from '../../engine/plan/wrap.ts'
@@ -113,26 +113,43 @@ const groupIn = (algorithm: AnyAlgorithm, one: ViolatedGuarantee): string => {
   return isDefect(one.ending.name) ? 'defects of this lock' : 'known limitations of such locks'
 }
 
+/** What tells the defects of a report apart: one mistake can violate several guarantees. */
+const mistakeOf = ({ ending, repair }: ShownFailure): string | undefined => {
+  const { path, firstLine } = repair?.frames?.at(-1) ?? {}
+  return ending?.breach && [ending.way, ending.rule, ending.breach.stage, path, firstLine].join()
+}
+
+/** Whether a finding without advice of its own only shows a defect again that the report has told. */
+const isRepeated = ({ failures }: FuzzReportInput, one: ViolatedGuarantee, failure: ShownFailure) =>
+  !isAnswered(one) &&
+  mistakeOf(failure) !== undefined &&
+  [...failures].some(
+    ([other, shown]) => isDefectFound(other) && mistakeOf(shown) === mistakeOf(failure),
+  )
+
 /** Everything that was violated: the defects, the known limitations, and other guarantees. */
-const allFoundText = ({ result, failures, docs }: FuzzReportInput, style: Style): string[] => {
+const allFoundText = (input: FuzzReportInput, style: Style): string[] => {
+  const { result, failures, docs } = input
+  const linesOf = (one: ViolatedGuarantee, failure: ShownFailure): readonly string[] => {
+    const sign = signOfFound(one)
+    const notes = isViolation(one) ? noteLines(detailsOf(result, one), style) : []
+    if (!isRepeated(input, one, failure))
+      return counterexampleLines(failure, { docs, sign, notes }, style)
+    const text = `The defect ${failure.ending?.name}, which is shown above, also violates ${one.guarantee}.`
+    return [
+      ...statement(sign, text, style),
+      ...noteLines(`${one.guarantee} was violated ${oftenText(result, one)}.`, style),
+      ...commandAfter('html:', failure.html, style),
+      ...commandAfter('show:', failure.command, style),
+    ]
+  }
   const groupOf = (one: ViolatedGuarantee): string => groupIn(result.algorithm, one)
   return [...new Set(result.answer.findings.map(groupOf))].flatMap((group) => [
     '',
     style.paint.strong(group),
     ...[...failures]
       .filter(([one]) => groupOf(one) === group)
-      .flatMap(([one, failure]) => [
-        '',
-        ...counterexampleLines(
-          failure,
-          {
-            docs,
-            sign: signOfFound(one),
-            notes: isViolation(one) ? noteLines(detailsOf(result, one), style) : [],
-          },
-          style,
-        ),
-      ]),
+      .flatMap(([one, failure]) => ['', ...linesOf(one, failure)]),
   ])
 }
 

@@ -22,6 +22,8 @@ export const calmFailure = (path: string, calm: CalmResult, form: ModuleForm): I
   const isDenied = events.some(({ kind }) => kind === 'denied')
   const result = ended === undefined ? form.whyNoGrant(isDenied) : `its process ended (${ended})`
   const failure = `${path}: ${result} in a run without faults; ${where}${printed === '' ? '' : `; notes: ${printed}`}`
+  const [reason] = Object.values(backends).flatMap((one) => one.whyRefused?.(events) ?? [])
+  if (reason !== undefined) return new InputError(`${failure}. ${reason}`)
   for (const endpoint of calm.endpoints.redis) {
     const backend = backendAt(endpoint)
     if (backend === undefined) continue

@@ -100,9 +100,12 @@ const observeModule = (path: string, file: string, exportName?: string) => {
     measuredLeaseMs: seen.isLeaseMeasured === true ? seen.leaseMs : undefined,
     awaitedReplicas: seen.replicas?.awaited ?? (backend.replicaAt && first.readReplicas && 0),
   }
+  const packages = new Set(files.map((one) => packageWith(one)))
+  const isLoaded = (name: string): boolean => packages.has(name)
   const notes: AnswerNotes = {
     ...backend.advice,
     backend: backend.name,
+    clients: backend.libraries.clients.map(([name]) => name).filter(isLoaded),
     provider: backend.providerAt?.(seen.endpoints[backend.service]),
     assumedWork: [...assumedWork, ...(seen.transaction ? [IN_TRANSACTION] : [])],
     ...given({ lossReport, onlyIf: declared.onlyIf }),
@@ -112,7 +115,7 @@ const observeModule = (path: string, file: string, exportName?: string) => {
       declared.permits === undefined && !hasNoLock ? undeclaredPermits(seen) : undefined,
     errorHints: usedServices(seen)
       .flatMap((service) => backends[service].errorHints ?? [])
-      .filter(([, , name]) => name === undefined || files.some((one) => packageWith(one) === name))
+      .filter(([, , name]) => name === undefined || isLoaded(name))
       .map(([error, hint]) => [error, hint] as const),
     envFiles,
     ...given({ slowFiles: slowFilesAdvice(lock, file, times) }),

@@ -23,6 +23,7 @@ import {
   TRANSACTION,
   twoAtOnce,
   UNRENEWED,
+  UPSTASH,
   withPoolOptions,
   withSettings,
   withToken,
@@ -173,6 +174,23 @@ export const HINT_CASES: CasesOf<keyof typeof HINTS> = {
     ),
   ],
   takeOnlyFree: [undoing(UNRENEWED, [", 'NX'", ''])],
+  clientOptions: [
+    {
+      ...applying(examined('options-ignored'), ["'PX', 10_000, 'NX'", '{ NX: true, PX: 10_000 }']),
+      run: twoAtOnce({}),
+    },
+    { ...undoing(UPSTASH, ['px: 10_000, nx', 'PX: 10_000, NX']), run: twoAtOnce({}) },
+  ],
+  keepAtStart: [
+    {
+      ...undoing(
+        UNRENEWED,
+        ['const got', 'await (cleaned ??= redis.del(name)); $&'],
+        appended('let cleaned'),
+      ),
+      run: twoAtOnce({}),
+    },
+  ],
   removeOnlyOwn: [undoing(UNRENEWED, ['return false', 'return void (await redis.del(name))'])],
   expireOnlyOwn: [
     undoing(UNRENEWED, [

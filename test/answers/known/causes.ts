@@ -15,6 +15,7 @@ const CAUSES: Readonly<Record<string, readonly [RegExp, readonly string[]]>> = {
       'shedlock lockAtLeastForMs=10000',
     ],
   ],
+  droppedOptions: [/did not send (?:them|it)/, ['options-ignored.sim.mjs']],
   wentOn: [
     /began its work|never sent again/,
     [
@@ -60,7 +61,6 @@ const CAUSES: Readonly<Record<string, readonly [RegExp, readonly string[]]>> = {
       'memcached-add',
       'redlock-published',
       'zk-ephemeral',
-      'options-ignored.sim.mjs',
       'leader-exists.sim.mjs#published',
       'redis-8.sim.mjs#fieldFreesAny',
       'redis-8.sim.mjs#fieldRenewsAny',

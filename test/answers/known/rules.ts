@@ -17,7 +17,11 @@ const BROKEN: readonly (readonly [string, string, RegExp])[] = [
     /SET lock \S+ \(line \d+\) → OK the lock was held by client-1 without expiry/,
   ],
   ['script-cache', 'recovers', /NOSCRIPT.* times\) .*load the script again/],
-  ['frozen-now', 'recovers', /BEGIN .* → BEGIN .* client-1 expires .* → UPDATE 0 ⊘/],
+  [
+    'frozen-now',
+    'recovers',
+    /No fault is needed.* → BEGIN .* it waited for client-2.* → UPDATE 0 ⊘/,
+  ],
   [
     'race-timeout',
     'leaves-nothing',

@@ -5,6 +5,7 @@ import type { Hint } from '../../../engine/endings/hints.ts'
 import type { LoggedRequest } from '../../../engine/requests/request-log.ts'
 import { haveSameTarget, isSeenBefore, nameOfRequest } from './cause.ts'
 import type { Cause, ForeignWrite, SuspectHold } from './cause.ts'
+import { receivedText } from './dropped-options.ts'
 import {
   carries,
   checksMoreThanName,
@@ -57,7 +58,9 @@ export const blindWrite: Cause = (suspect) => {
     : `${what} without a check of its owner`
   if (write.stage === 'acquire' || factOf('granted') === undefined) {
     const repairs = repairsOfAttempt(suspect, foreign)
-    return repairs.length === 0 ? undefined : { requests, fact, repairs }
+    if (repairs.length === 0) return undefined
+    const isPlainSet = write.store === 'redis' && write.verb === 'SET'
+    return { requests, fact: isPlainSet ? `${fact}: ${receivedText(write)}` : fact, repairs }
   }
   const mine = storedBy(takeOf())
   // LPOP and GETDEL return the value only when they have removed it.

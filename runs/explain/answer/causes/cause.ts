@@ -44,6 +44,8 @@ export interface SuspectHold {
   readonly factOf: (kind: FactEvent['kind'], hold?: string) => FactEvent | undefined
   /** Set if a request of this hold has ended or renewed another one. */
   readonly foreign?: ForeignWrite | undefined
+  /** Runs one client that takes the lock several times without a fault. */
+  readonly runAlone: () => RequestLog
 }
 
 export interface ForeignWrite {
@@ -72,7 +74,7 @@ export const suspectIn = (
   log: RequestLog,
   ending: Ending,
   breach: Breach,
-  isWait: boolean,
+  { isWait, runAlone }: Pick<SuspectHold, 'isWait' | 'runAlone'>,
 ): SuspectHold => {
   const { hold, atMs = Infinity } = breach
   const past = log.requests
@@ -82,6 +84,7 @@ export const suspectIn = (
     log,
     isWait,
     ending,
+    runAlone,
     breach,
     past,
     own: past.filter((one) => one.hold === hold),

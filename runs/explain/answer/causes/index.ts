@@ -3,6 +3,8 @@
 import { blindWrite } from './blind-write.ts'
 import type { Cause } from './cause.ts'
 import { callHangs } from './call-hangs.ts'
+import { clearedOwner } from './cleared-owner.ts'
+import { droppedOptions } from './dropped-options.ts'
 import { lostSwap } from './lost-swap.ts'
 import { processEnded } from './process-ended.ts'
 import { sameValue } from './same-value.ts'
@@ -10,6 +12,7 @@ import { staleRead } from './stale-read.ts'
 import { staysDisconnected } from './stays-disconnected.ts'
 import { uncaughtError } from './uncaught-error.ts'
 import { unsentRenewal } from './unsent-renewal.ts'
+import { startUpDelete } from './start-up-delete.ts'
 import { waitCycle } from './wait-cycle.ts'
 import { wentOn } from './went-on.ts'
 import { wrongLease } from './wrong-lease.ts'
@@ -19,6 +22,8 @@ const CAUSES: readonly Cause[] = [
   uncaughtError,
   waitCycle,
   processEnded,
+  startUpDelete,
+  droppedOptions,
   lostSwap,
   sameValue,
   wentOn,
@@ -28,6 +33,7 @@ const CAUSES: readonly Cause[] = [
   unsentRenewal,
   callHangs,
   staysDisconnected,
+  clearedOwner,
 ]
 
 export const firstCause: Cause = (suspect) => {

@@ -71,6 +71,8 @@ export interface Backend {
   readonly complaints: Complaints
   /** What the module lacks, if the replies of a run show that. */
   missingIn?(events: readonly TraceEvent[]): string | undefined
+  /** A likely reason why no client got the lock, if the requests of a run show one. */
+  whyRefused?(events: readonly TraceEvent[]): string | undefined
   /** Why a run that has taken no exclusive lock cannot be judged, if it has taken a shared one. */
   whyShared?(events: readonly TraceEvent[]): string | undefined
   /** For how many replicas the requests of a run have waited. */

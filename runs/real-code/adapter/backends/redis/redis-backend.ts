@@ -30,6 +30,14 @@ const awaitedBy = (event: TraceEvent): number =>
 const isWaitForDisk = (event: TraceEvent): boolean =>
   event.kind === 'request-sent' && (event.body as { op?: string }).op === 'waitaof'
 
+const isRejectedSet = (event: TraceEvent): boolean => {
+  const { op, name, error } = Object('body' in event && event.body) as Record<string, unknown>
+  return op === 'wrong' && name === 'set' && error === 'ERR syntax error'
+}
+
+const SET_SYNTAX =
+  "Redis rejected the options of SET. ioredis sends an object as \"[object Object]\", and takes them as set(key, value, 'PX', milliseconds, 'NX')"
+
 const providerAt = ([first = '']: readonly string[]) =>
   isRestHost(first.replace(/:\d+$/, '')) ? ('upstash' as const) : undefined
 
@@ -48,6 +56,7 @@ export const redisBackend: Backend = {
     events.some(isWaitForDisk)
       ? `it sends WAITAOF, and did not get the lock; state your append-only file with ${lineFor("service: { persistence: 'always' }")}`
       : undefined,
+  whyRefused: (events) => (events.some(isRejectedSet) ? SET_SYNTAX : undefined),
   replicasAwaitedIn: (events) => events.reduce((most, one) => Math.max(most, awaitedBy(one)), 0),
   libraries: {
     clients: [
