@@ -19,14 +19,14 @@ export interface SharedTime {
 }
 
 /** A time in whole ms or seconds: a date, or a count since 1970. */
-export const COARSE_TIME =
+const COARSE_TIME =
   /\d{4}-\d\d-\d\d[ T]\d\d:(\d\d):(\d\d(?:\.\d{1,3})?)(?:000)?(?![\d.])|(?<![\d.])(17\d{8})(\d{3})?(?![\d.])/g
 
 /** Time zones differ by multiples of this, so times are compared within it. */
 const PERIOD_MS = 900_000
 
-/** As times of the run. */
-const timesIn = (text: string): readonly number[] =>
+/** Those in a text, as times of the run. */
+export const timesIn = (text: string): readonly number[] =>
   [...text.matchAll(COARSE_TIME)].map(([, minutes = 0, seconds, count, ms = 0]) => {
     const wholeMs = Math.round((60 * Number(minutes) + Number(seconds ?? count)) * 1_000)
     return (wholeMs + Number(ms) + PERIOD_MS - (EPOCH_MS % PERIOD_MS)) % PERIOD_MS
