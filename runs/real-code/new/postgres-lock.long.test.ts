@@ -119,6 +119,14 @@ CREATE TABLE leases ${COLUMNS.replace(')', `, kind kind DEFAULT 'a', n int DEFAU
     `migrations: './db/schema.sql'`,
   ],
   [
+    'a class whose table is in a script for psql that creates its database',
+    {
+      'lock.ts': LEASE,
+      'init.sql': `CREATE DATABASE app;\n\\connect app\nCREATE TABLE public."leases" ${COLUMNS}`,
+    },
+    `migrations: './init.sql'`,
+  ],
+  [
     'a class whose table gets its key in the second of two numbered files',
     {
       'lock.ts': LEASE,
@@ -191,7 +199,7 @@ describe('new --real for a lock on PostgreSQL', () => {
 
   it.each([
     ['migrations that do not load', 'migrations/1.sql', 'DROP TABLE users;'],
-    ['a script for psql', 'init.sql', '\\connect app\n'],
+    ['a script for psql that includes another', 'init.sql', '\\i users.sql\n'],
   ])('asks for a dump, and copies no statement, from %s', async (_what, file, start) => {
     const sql = `${start}CREATE TABLE leases ${COLUMNS}`
     const { problem, text } = await create({ 'lock.ts': LEASE, [file]: sql })

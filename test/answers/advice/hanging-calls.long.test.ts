@@ -35,10 +35,10 @@ it.each([
     'await sleep(',
   ],
 ])('an acquire that waits %s is shown at its await', async (_where, hint, cause, code) => {
-  const { repair, evidence } = await reportOn(hint)
+  const { repair, evidence = [] } = await reportOn(hint)
   expect(repair.cause).toMatch(cause)
   expect(repair.frames?.map(({ lines }) => lines.join())).toEqual([expect.stringContaining(code)])
-  const [{ firstLine } = expect.fail('no frame')] = repair.frames ?? []
+  const firstLine = repair.frames?.[0]?.firstLine
   expect(evidence.map(({ text }) => text)).toContainEqual(
     expect.stringMatching(
       `has no request under way, and from here on waits .*at line ${firstLine}`,

@@ -147,6 +147,8 @@ const WITHOUT_EFFECT = [
   /^ (?:create|alter|drop) (?:role|user|group) (?!.* set )/,
   /^ (?:create|alter|drop|comment on) policy /,
   /^ alter (?!table )[^;]* owner to \S+ $/,
+  // The server has one database, whatever its name is.
+  /^ create database /,
   // These change how data is stored or copied.
   /^ (?:analy[sz]e|vacuum|reindex|cluster|checkpoint|refresh materialized view) /,
   /^ (?:create|alter|drop) (?:publication|statistics) /,

@@ -28,9 +28,15 @@ export const partsIn = (script: string): readonly ScriptPart[] =>
 const OF_PSQL_ONLY =
   /^\\(?:(?:un)?restrict|q?echo|timing|pset|(?:un)?set (?:ON_ERROR_STOP|ECHO\w*|QUIET|VERBOSITY))\b.*/gm
 
+const CONNECT = /^\\c(?:onnect)? .*/gm
+
+/** A script that connects only once fills one database, whatever its name is. */
+const withoutOnlyConnect = (sql: string): string =>
+  sql.match(CONNECT)?.length === 1 ? sql.replace(CONNECT, '') : sql
+
 /** Removes what pg_dump writes for psql. The rows of a COPY are not read, so the statement stays if it has any. */
 const withoutPsql = (sql: string): string =>
-  sql
+  withoutOnlyConnect(sql)
     .replace(OF_PSQL_ONLY, '')
     .replace(/^(COPY .* FROM stdin;)\r?\n([^]*?)^\\\./gm, (_, copy: string, rows: string) =>
       rows === '' ? '' : copy,
