@@ -306,6 +306,11 @@ export const LOOKALIKES: Readonly<Record<string, AdvisedRun>> = {
     scene: lostAt(1, 'database'),
     says: 'claims whose lease is over, and let the invariant wait that long. But if',
   },
+  'a lease for a row that is marked as done before the work': {
+    before: 'advice/recovery#marksFirst',
+    scene: crashAt(2),
+    says: 'mark it only when it is done',
+  },
   'a shorter lease if the recovery has repeated a request': {
     before: 'advice/recovery#relaysTwice',
     scene: crashAt(3),

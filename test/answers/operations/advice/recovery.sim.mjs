@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { count, one, pool, redis } from '../apps/lib.mjs'
-import { both, charges, inTransaction, order, orders, payments, tables } from './shop.mjs'
+import { both, charge, charges, inTransaction, order, orders, payments, tables } from './shop.mjs'
 
 export const locksim = {
   tables: `${tables}; CREATE TABLE parcels (state text, since timestamptz);
@@ -90,6 +90,13 @@ export const relaysTwice = {
     await relay()
     return (await charges()) === 1
   },
+}
+
+const sendOnce = async () => (await claim(false)) === 1 && charge('parcel')
+
+export const marksFirst = {
+  job: sendOnce,
+  invariant: () => sendOnce().then(async () => (await charges()) === 1),
 }
 
 export const [removeWhenDone, removeWhenDoneFixed] = both((isFixed) => {

@@ -41,12 +41,12 @@ export const JOB_REPAIRS = {
   removeWhenDone: (write: string) =>
     tested(
       'remove work when it is done',
-      `a job stopped after ${write}, so the work is gone: only claim it with a lease, remove it when it is done, and take expired claims again`,
+      `a job stopped after ${write}, and nobody finds its work again: first claim it with a lease, remove or mark it only when it is done, and take expired claims again`,
     ),
   recoverLater: (write: string, later: string) =>
     tested(
       'recover interrupted work',
-      `a job stopped after ${write}, and ${later} later nothing has finished or undone that: let a sweeper do so after a lease, and let the invariant wait and run it`,
+      `a job stopped after ${write}, and ${later} later its work is still unfinished: a sweeper must find it after its lease, and the invariant must wait and run it`,
     ),
 
   sortLocks: (one: string, other: string) =>

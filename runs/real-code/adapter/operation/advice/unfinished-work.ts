@@ -28,6 +28,17 @@ const lastWritesIn = ({ jobs, calm, recovery, isChecked }: FailedJobs): readonly
 
 const REMOVES = /^(?:DELETE|GETDEL|B?[LRSZ]M?POP(?:MIN|MAX)?)$/
 
+/** A read that locks its rows, or that looks for old ones. */
+const SEEKS_WORK = / for .*update|[^<][<>][^>].*(?:now\(|interval|'\d{4}-)/i
+
+/** Whether jobs go on to do the work after this UPDATE, and never write to its table again. */
+const marksAsDone = ({ calm }: FailedJobs, write: Access): boolean =>
+  write.verb === 'UPDATE' &&
+  calm.some(({ writes }) => {
+    const at = writes.findLastIndex((one) => touches(one, write))
+    return writes[at]?.shape === write.shape && at < writes.length - 1
+  })
+
 /** The invariant has tried to claim or to recover the work, and has found none. */
 export function* abandonedClaim(failed: FailedJobs) {
   const { jobs, calm, recovery } = failed
@@ -38,10 +49,12 @@ export function* abandonedClaim(failed: FailedJobs) {
       (one) =>
         one.result === 'nothing' &&
         touches(one, write) &&
-        (one.isWrite || / for .*update/i.test(one.text) || usual.some(isLike(one))),
+        (one.isWrite || SEEKS_WORK.test(one.text) || usual.some(isLike(one))),
     )
-    const tried = tries.findLast((one) => !isLike(write)(one) && one.isWrite) ?? tries.at(-1)
-    if (REMOVES.test(write.verb)) yield JOB_REPAIRS.removeWhenDone(write.name)
+    // A sweeper says more than the claim that follows it.
+    const tried = tries.findLast((one) => !usual.some(isLike(one))) ?? tries.at(-1)
+    if (REMOVES.test(write.verb) || (tried && marksAsDone(failed, write)))
+      yield JOB_REPAIRS.removeWhenDone(write.name)
     else if (key?.untilMs === Infinity && key.ttlMs === undefined)
       yield JOB_REPAIRS.giveTtl(key.name)
     else if (tried !== undefined && !(key && key.untilMs < tried.doneMs))

@@ -148,9 +148,8 @@ export function* halfDone({ jobs, calm, recovery, ending, isChecked }: FailedJob
       done.name,
       `${missing.name === done.name ? 'the next ' : ''}${missing.name}`,
     ] as const
-    // A transaction cannot take back a request to a host, so such work has to be recovered.
-    const between = rest.slice(0, rest.indexOf(missing))
-    if (recovery !== undefined && [...writes, ...between].some(({ store }) => store === 'http'))
+    // No transaction includes a request to a host, so a row that tracks one has to be recovered.
+    if (recovery && missing.target === done.target && usual.some(({ store }) => store === 'http'))
       continue
     if (missing.store === done.store && done.store !== 'http')
       yield JOB_REPAIRS[done.store === 'sql' ? 'oneTransaction' : 'oneScript'](...names)
