@@ -9,6 +9,7 @@ import { JOB_ENDINGS, jobEnding } from '../../engine/endings/job-endings.ts'
 import type { JobEndingName } from '../../engine/endings/job-endings.ts'
 import { endingText } from '../../engine/endings/limit-ways.ts'
 import { given } from '../../engine/plan/defaults.ts'
+import { INVARIANT_NODE } from '../../engine/plan/lock-setup.ts'
 import type { Plan, ScenarioPlan } from '../../engine/plan/plan.ts'
 import { statedFor } from '../../engine/plan/service-options.ts'
 import { JobErrors } from '../../engine/requests/job-errors.ts'
@@ -24,7 +25,7 @@ import { JobSweep } from '../../plans/systematic/operation/job-sweep.ts'
 import type { JobScenes } from '../../plans/systematic/operation/job-scenes.ts'
 import type { FixedRun } from '../../plans/systematic/search/fixed-run.ts'
 import { DEEPER_RUNS, Examiner } from './examiner.ts'
-import { hasActedIn, watchWeakness } from './weak-invariant.ts'
+import { hasActedIn, READS_NOTHING, watchWeakness } from './weak-invariant.ts'
 
 const DEPTH_MAX = 3
 
@@ -37,6 +38,8 @@ class OperationSearch {
   weakness: string | undefined
   awaitsRecovery: true | undefined
   unended: string | undefined
+  /** The servers that the invariant has asked. It may do so only after some faults. */
+  readonly readServers = new Set<string>()
   /** The names of the scenes in which the invariant did not end. Such a run is slow, so one is enough. */
   private readonly unendedIn = new Set<JobEndingName>()
   private readonly runner: Runner
@@ -113,6 +116,8 @@ class OperationSearch {
     counts.returned += jobs.filter(({ hasReturned }) => hasReturned).length
     if (verdict === 'inconclusive') counts.unjudged++
     if (facts.some(({ kind }) => kind === 'invariant-unended')) this.noteUnended(name, plan)
+    for (const one of facts)
+      if (one.kind === 'job-asks' && one.node === INVARIANT_NODE) this.readServers.add(one.to)
     const isFirstToAct = this.awaitsRecovery === undefined && hasActedIn(facts)
     if (isFirstToAct) this.awaitsRecovery = true
     for (const fault of verdict === 'inconclusive' ? [] : plan.faults)
@@ -172,7 +177,10 @@ export const examineOperation = (runner: Runner, options: ExamineOptions): Exami
   const sweep = new JobSweep(operation, troubles, options.faults?.includes('disk') ?? true)
   for (const name of JOB_ENDINGS) search.sweep(name, sweep.scenesFor(name))
   const examined = examiner.search(DEEPER_RUNS.operation)
-  const { weakness, awaitsRecovery, unended } = search
+  const { awaitsRecovery, unended, readServers } = search
+  const isRefuted = search.weakness === READS_NOTHING && readServers.size > 0
+  const weakness = isRefuted ? undefined : search.weakness
+  const rarelyRead = operation.observed.unreadServers.filter((node) => readServers.has(node))
   return {
     ...examined,
     sweep: {
@@ -182,6 +190,7 @@ export const examineOperation = (runner: Runner, options: ExamineOptions): Exami
       errors: search.errors.all,
       leftOut: sweep.leftOut,
       ...given({ weakness, awaitsRecovery, unended }),
+      ...(rarelyRead.length > 0 && { rarelyRead }),
     },
   }
 }

@@ -70,6 +70,8 @@ export interface SweepSummary {
   readonly weakness?: string
   /** Set if the invariant has waited or tried to write in some run. */
   readonly awaitsRecovery?: true
+  /** The servers that it reads only after some faults. */
+  readonly rarelyRead?: readonly string[]
   /** If it did not end in some run: where it was. */
   readonly unended?: string
 }

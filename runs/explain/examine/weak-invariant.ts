@@ -38,6 +38,8 @@ const readIn = (events: readonly TraceEvent[]): readonly string[] =>
 export const hasActedIn = (events: readonly TraceEvent[]): boolean =>
   events.findLast((one) => one.kind === 'data-checked')?.actedUntilMs !== undefined
 
+export const READS_NOTHING = 'the invariant reads no data, so it judges only what the jobs return'
+
 const SHOWN_MAX = 4
 
 /** The values that the other list lacks. */
@@ -82,8 +84,7 @@ export const watchWeakness = (runner: Runner, planOf: (scene: ScenarioPlan) => P
 
   return (events: readonly TraceEvent[]): string | undefined => {
     const [jobs, read] = [jobsIn(events), readIn(events)]
-    if (!operation.observed.readsData)
-      return 'the invariant reads no data, so it judges only what the jobs return'
+    if (!operation.observed.readsData) return READS_NOTHING
     // What it reads while it polls or recovers work is not what it judges.
     if (hasActedIn(events)) return undefined
     if (!events.some(({ kind, node }) => kind === 'job-asks' && node === INVARIANT_NODE))

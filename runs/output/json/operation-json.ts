@@ -37,6 +37,8 @@ export const sweepSchema = v.object({
   weakness: v.exactOptional(v.string()),
   /** Set if the invariant has waited or tried to write in some run. */
   awaitsRecovery: v.exactOptional(v.boolean()),
+  /** The servers that the invariant reads only after some faults. */
+  rarelyRead: v.exactOptional(v.array(v.string())),
   /** If the invariant did not end in some run: where it was. */
   unended: v.exactOptional(v.string()),
 })

@@ -57,8 +57,9 @@ const keptText = ({ needs, observed }: Operation): string => {
 }
 
 /** Writes to Redis may be those of a lock. */
-const unreadText = ({ observed }: Operation): string => {
-  const names = observed.unreadServers.flatMap((node) =>
+const unreadText = ({ observed }: Operation, { rarelyRead = [] }: SweepSummary): string => {
+  const unread = observed.unreadServers.filter((node) => !rarelyRead.includes(node))
+  const names = unread.flatMap((node) =>
     node === STORE ? 'your HTTP stubs' : node.startsWith('redis') ? [] : 'PostgreSQL',
   )
   return names.length === 0
@@ -107,7 +108,7 @@ export const coveredRows = (result: AnsweredCampaign): readonly (readonly [strin
     'longest pause': pauseText(operation, sweep),
     accepted: acceptedText(result) || 'nothing',
     'kept its data': keptText(operation),
-    'not checked': unreadText(operation),
+    'not checked': unreadText(operation, sweep),
     'not tested': unawaitedText(sweep),
     tried:
       tried.size === 0

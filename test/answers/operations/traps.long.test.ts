@@ -187,7 +187,7 @@ describe('an invariant that waits', () => {
   })
 
   it('is judged in every run, and is not said to read nothing', async () => {
-    const { exitCode, text } = await fuzzed('advice/recovery#expireClaimFixed', only)
+    const { exitCode, text } = await fuzzed('advice/recovery#readsAfterError', only)
     expect(exitCode).toBe(0)
     expect(text).toContain('not judged 0 runs')
     expect(text).not.toMatch(/reads no data|does not read|not tested/)

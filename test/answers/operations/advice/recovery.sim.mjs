@@ -50,6 +50,11 @@ export const [expireClaim, expireClaimFixed] = both((isFixed) => ({
   },
 }))
 
+export const readsAfterError = {
+  job: expireClaimFixed.job,
+  invariant: (jobs) => jobs.every(({ error }) => !error) || expireClaimFixed.invariant(jobs),
+}
+
 // It does the same whatever the outcomes are, as one does that forgets unknown jobs.
 export const undecided = {
   job: () => claim(false),
@@ -63,7 +68,7 @@ export const pollsForEver = {
   job: () => claim(false),
   async invariant(jobs) {
     while (!isClaimed(jobs) && (await one('SELECT state FROM parcels')).state === 'taken')
-      await sleep(6_000)
+      await sleep(7_000)
   },
 }
 
