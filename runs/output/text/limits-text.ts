@@ -51,7 +51,7 @@ export const renewingTexts = (lock: AnyAlgorithm): readonly string[] => {
   const setting = isRealCode(lock)
     ? '`renews: true` in the export `locksim`'
     : '`holdMaxMs: () => Infinity`'
-  return [`If it is meant to renew, state ${setting}.`]
+  return [`If the lock is meant to renew, state ${setting}.`]
 }
 
 const NO_TOKENS = 'Mails and payments need an idempotency key'
