@@ -22,12 +22,11 @@ export interface KeyAccess {
   readonly hasWritten: boolean
 }
 
-/** A promise or a timer for which real code waits. */
+/** A promise for which real code waits. */
 export interface CodeWait {
   /** The innermost line of the user's code, and the package that it has called, if the wait is in there. */
   readonly line: string
   readonly inPackage: string | undefined
-  readonly timerMs?: number
   /** The same for the waits of a function and of its callers, which begin together, the innermost first. */
   readonly stretch: number
 }

@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import { answerRun } from '../../runs/explain/answer/run-answer.ts'
 import { drawPlan } from '../../runs/plans/random/draw.ts'
+import { parsePlan } from '../../runs/engine/plan/plan.ts'
 import type { Plan } from '../../runs/engine/plan/plan.ts'
 import { run } from '../../runs/engine/runner/runner.ts'
 import { planScenario, scenarioNamed } from '../../runs/plans/scenarios/index.ts'
@@ -37,6 +38,30 @@ describe('a correct semaphore', () => {
   it('lets too many in after a pause, which tokens do not repair', async () => {
     const [finding] = answerRun(await runScenario(SORTED, 'gc-pause')).findings
     expect(finding).toMatchObject({ ending: { name: 'late' }, repair: { brief: 'spare capacity' } })
+  })
+
+  it('can lose its server in the instant in which one request ends a permit and grants another', async () => {
+    const algorithm = await lockNamed(SORTED)
+    const calm = planScenario(scenarioNamed('calm'), algorithm, 0) as Plan
+    const faults = [
+      ...['client-1', 'client-2'].map((node) => ({
+        kind: 'crash',
+        node,
+        at: { node, event: 'granted' },
+      })),
+      { kind: 'crash', node: 'redis', at: { node: 'redis', event: 'service-revoked' } },
+    ]
+    const workload = { scripts: [[{}], [{ atMs: 6_000 }], [{ atMs: 12_000 }], []] }
+    const facts: string[] = []
+    run(parsePlan({ ...calm, clients: 4, workload, faults, horizonMs: 20_000 }), {
+      algorithm,
+      fact: ({ kind }) => void facts.push(kind),
+    })
+    expect(facts.filter((kind) => kind.startsWith('service-'))).toEqual(
+      ['granted', 'granted', 'revoked', 'granted', 'revoked', 'revoked'].map(
+        (kind) => `service-${kind}`,
+      ),
+    )
   })
 
   it('has more clients than permits in every drawn plan', async () => {

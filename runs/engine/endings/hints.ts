@@ -44,6 +44,9 @@ export const HINTS = {
     'a renewal must move the expiry of the lock: compare its key, its value and its condition with what acquire stores',
   longerRenewal: 'a renewal must set a lease that lasts until the next one',
   stopRenewal: 'stop the renewal, even if the release fails',
+  stopTimer: 'stop that timer on every path, in a `finally` that covers all that follows its start',
+  closeConnection:
+    'close that connection on every path, or take it from one pool that all calls share',
   repeatRelease: 'repeat the release until it is answered',
   stopRetries:
     'when acquire gives up, stop its retries, leave any queue, and release a grant that comes late',

@@ -37,10 +37,14 @@ const callOf = (log: RequestLog, record: HoldRecord, atMs: number): HangingCall 
   const pending = log.codeWaits.filter(
     (one) => one.hold === hold && one.atMs >= began.atMs && one.atMs <= atMs && one.untilMs >= atMs,
   )
-  const { stretch } = pending.findLast(({ timerMs }) => timerMs === undefined) ?? {}
-  const innermost = pending.filter((one) => one.stretch === stretch)
-  const awaited = innermost.find(({ timerMs }) => timerMs === undefined)
-  const { timerMs } = innermost.find((one) => one.timerMs !== undefined) ?? {}
+  const awaited = pending.find(({ stretch }) => stretch === pending.at(-1)?.stretch)
+  const { ms: timerMs } =
+    log.timers.findLast(
+      (one) =>
+        one.hold === hold &&
+        one.setMs === awaited?.atMs &&
+        (one.fired ?? one.cleared ?? Infinity) >= atMs,
+    ) ?? {}
   const since = [began, last?.ended ?? last?.done, awaited]
     .filter((one) => one !== undefined)
     .reduce((one, other) => (other.index > one.index ? other : one))

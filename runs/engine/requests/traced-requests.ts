@@ -9,7 +9,7 @@ import type { Plan } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { leaseOf } from '../run/resolve-plan.ts'
 import type { RunOptions, RunRecorder, RunResult, RunWithFacts } from '../run/run-plan.ts'
-import { answersOf, isUpkeep } from './message-rows.ts'
+import { answersOf, isObject, isUpkeep } from './message-rows.ts'
 import { followPermits } from './permit-effects.ts'
 import { followReaders } from './reader-effects.ts'
 import { sqlReplyOf } from './sql-text.ts'
@@ -49,6 +49,8 @@ export interface TracedRequest {
 
 export interface TracedRun extends RunWithFacts {
   readonly requests: readonly TracedRequest[]
+  /** The connections that real code has opened to PostgreSQL. */
+  readonly connects: readonly Pick<TracedRequest, 'atMs' | 'client' | 'hold' | 'line'>[]
   /** The longest timeout of a server that no heartbeat can put off; 0 if there is none. */
   readonly deadlineMs: number
 }
@@ -156,6 +158,7 @@ export const requestRecorder = (
 ): RunRecorder<TracedRun> => {
   const [facts, events]: [FactEvent[], TraceEvent[]] = [[], []]
   const requests = new Map<number, TracedRequest>()
+  const connects: TracedRun['connects'][number][] = []
   const stages = followStages()
   const isReadWrite = givesOf(algorithm, parametersOf(algorithm, plan.parameters)).shared === true
   const seeEffect = algorithm.realCode?.observed.semaphore
@@ -182,6 +185,8 @@ export const requestRecorder = (
       if (answered && 'body' in event) answered.stallPoints ??= sqlReplyOf(event).stallPoints
       if (event.kind !== 'request-sent' || origin === undefined) return
       const { atMs, node: client, to, body, source: line, message } = event
+      if (isObject(body) && body['about'] === 'startup')
+        connects.push({ atMs, client, line, hold: stages.of(origin).hold })
       if (to === STORE || isUpkeep(body)) return
       requests.set(message, {
         message,
@@ -199,7 +204,7 @@ export const requestRecorder = (
   const finish = (result: RunResult): TracedRun => {
     for (const [message, reply] of answersOf(events))
       Object.assign(requests.get(message) ?? {}, { reply })
-    return { result, facts, requests: [...requests.values()], deadlineMs }
+    return { result, facts, requests: [...requests.values()], connects, deadlineMs }
   }
   return { listeners, finish }
 }

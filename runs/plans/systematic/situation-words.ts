@@ -17,6 +17,7 @@ const ROOTS = {
   permits: 'with several holders',
   'one process': 'with two jobs in one process',
   crowd: 'with many jobs in one process',
+  'many holds': 'after many holds of one process',
   brief: 'with very short work',
   first: '',
   single: 'with a single client',

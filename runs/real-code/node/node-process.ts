@@ -18,7 +18,6 @@ import type {
 import { POOL_CONNECTION } from '../../engine/endings/rules/work-ends.ts'
 import { withoutTraps } from '../../user-code/traps/traps.ts'
 import { CodeWaits } from './code-waits.ts'
-import type { EndWait } from './code-waits.ts'
 import { connectToCollector, isCollector } from './collectors.ts'
 import { Jobs } from './jobs.ts'
 import type { Cancel, SocketEvent, Peer, Pipe } from './outside.ts'
@@ -51,7 +50,6 @@ export interface Task {
 
 interface Timer extends Task {
   readonly dueMs: number
-  readonly endWait: EndWait | undefined
   /** Set while a run is explained. */
   readonly logEnd: ReturnType<ServerLog['timer']> | undefined
 }
@@ -284,8 +282,7 @@ export class NodeProcess implements RealmProcess, Runtime {
   }
 
   setTimeout(ms: number, run: () => void, frame = this.realm.frame): Cancel {
-    const endWait = this.waits?.setsTimer(frame?.origin, ms)
-    const timer = { dueMs: this.steady + ms, frame, run, endWait, logEnd: this.logTimer(ms, frame) }
+    const timer = { dueMs: this.steady + ms, frame, run, logEnd: this.logTimer(ms, frame) }
     const { timers } = this
     let at = timers.length
     while (at > 0 && (timers[at - 1] as Timer).dueMs > timer.dueMs) at--
@@ -293,7 +290,6 @@ export class NodeProcess implements RealmProcess, Runtime {
     return () => {
       const place = timers.indexOf(timer)
       if (place >= 0) timers.splice(place, 1)[0]?.logEnd?.('cleared')
-      endWait?.()
     }
   }
 
@@ -407,7 +403,6 @@ export class NodeProcess implements RealmProcess, Runtime {
     this.runImmediates()
     while ((timers[0]?.dueMs ?? Infinity) < this.steady + TICK_MS) {
       const timer = timers.shift() as Timer
-      timer.endWait?.()
       timer.logEnd?.('fired')
       this.runTask(timer, timer)
     }

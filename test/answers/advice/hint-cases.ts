@@ -350,6 +350,10 @@ export const HINT_CASES: CasesOf<keyof typeof HINTS> = {
   replaceClient: [applying(own('reserved'), ['await sql.reserve()', 'await reserveInTime()'])],
   settleAfterError: [undoing(own('waits#takesTurns'), ['.finally(passOn)', '; passOn()'])],
   reconnect: [undoing(UNRENEWED, ['socketTimeout', 'retryStrategy: () => null, $&'])],
+  stopTimer: [
+    undoing(own('waits#notesStart'), ['clearInterval(timer)\n      throw error', 'throw error']),
+  ],
+  closeConnection: [undoing(own('connects'), ['client.end()', 'undefined'])],
   commitToken: [
     {
       before: withToken(XACT, "SELECT nextval('fence') AS token"),

@@ -80,6 +80,8 @@ const CAUSES: Readonly<Record<string, readonly [RegExp, readonly string[]]>> = {
     ['postgres-3.sim.mjs#session'],
   ],
   staysDisconnected: [/never connects again/, []],
+  leakedTimer: [/is still sent for a call/, []],
+  leakedConnections: [/connections open/, []],
   wrongLease: [/set a lease of/, ['renew-in-ms.sim.mjs']],
 }
 

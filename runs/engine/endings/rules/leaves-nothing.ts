@@ -8,7 +8,7 @@ import type { Rule } from './rule.ts'
 export const leavesNothing: Rule = {
   name: 'leaves-nothing',
   demand: 'nothing may take or keep the lock for a caller that has left',
-  longWait({ facts, cutOffMs }, { blocker, endMs }) {
+  longWait({ facts, cutOffMs, isHandedOut }, { blocker, endMs }) {
     if (blocker === undefined) return undefined
     const { client, left, grantedMs = 0, releasingMs, revoked } = blocker
     if (releasingMs !== undefined) {
@@ -42,8 +42,13 @@ export const leavesNothing: Rule = {
     }
     const isForever = endMs === undefined && cutOffMs === undefined
     const hangs = isForever ? 'never returns' : 'does not return while others wait'
+    // A worker has no acquire that could hang: it waits for its next job.
+    const keeps =
+      isHandedOut === true
+        ? `${client} keeps the lock of the job, but does not run it`
+        : `the acquire of ${client} takes the lock, and ${hangs}`
     return left === undefined
-      ? { ...found, text: `the acquire of ${client} takes the lock, and ${hangs}` }
+      ? { ...found, text: keeps }
       : {
           ...found,
           text: `a failed attempt of ${client} leaves a lock behind`,

@@ -3,7 +3,7 @@
 import { ALMOST_OVER } from '#checkers'
 import { leaseMsOf } from '#algorithms'
 import type { Permit, PermitsInUse, Semaphore } from '#algorithms'
-import type { Origin, RevokeCause, Server } from '#sim'
+import type { Fact, Origin, RevokeCause, Server } from '#sim'
 import { given } from '../../plan/defaults.ts'
 import { STORE } from '../../plan/lock-setup.ts'
 import type { GrantWatch } from '../lock/start-lock.ts'
@@ -67,6 +67,13 @@ export const watchPermits =
       (by.hold !== owner.hold || by.activity !== 'releasing') &&
       isOver(sinceMs)
 
+    /** A fact can trigger a crash of the server, and what that changes must follow the facts that are still to be stated. */
+    const unstated: (readonly [Server, Fact])[] = []
+    const stateAll = (): void => {
+      for (let next = unstated.shift(); next !== undefined; next = unstated.shift())
+        world.state(next[0].node, next[1])
+    }
+
     const compare = (
       server: Server,
       inUse: PermitsInUse,
@@ -85,12 +92,10 @@ export const watchPermits =
           hasExpired || isSwept(permit, by)
             ? ({ cause: 'expired' } as const)
             : { cause, ...given({ by }) }
-        world.state(server.node, {
-          kind: 'service-revoked',
-          client: permit.owner.client,
-          hold,
-          ...end,
-        })
+        unstated.push([
+          server,
+          { kind: 'service-revoked', client: permit.owner.client, hold, ...end },
+        ])
       }
       for (const [hold, { owner, stamp }] of now) {
         const { client } = owner
@@ -98,10 +103,11 @@ export const watchPermits =
           stamp === undefined ? by?.hold === hold : stamp !== before.get(hold)?.stamp
         if (!before.has(hold)) {
           granting = server
-          world.state(server.node, { kind: 'service-granted', client, hold })
+          unstated.push([server, { kind: 'service-granted', client, hold }])
         } else if (isRewritten && isWorking(owner))
-          world.state(server.node, { kind: 'service-renewed', client, hold })
+          unstated.push([server, { kind: 'service-renewed', client, hold }])
       }
+      stateAll()
     }
 
     /** Facts wait for the end of the input, because one of them can trigger a crash of the server. */

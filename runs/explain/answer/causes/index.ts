@@ -5,6 +5,8 @@ import type { Cause } from './cause.ts'
 import { callHangs } from './call-hangs.ts'
 import { clearedOwner } from './cleared-owner.ts'
 import { droppedOptions } from './dropped-options.ts'
+import { leakedConnections } from './leaked-connections.ts'
+import { leakedTimer } from './leaked-timer.ts'
 import { lostSwap } from './lost-swap.ts'
 import { processEnded } from './process-ended.ts'
 import { sameValue } from './same-value.ts'
@@ -31,6 +33,8 @@ const CAUSES: readonly Cause[] = [
   blindWrite,
   wrongLease,
   unsentRenewal,
+  leakedTimer,
+  leakedConnections,
   callHangs,
   staysDisconnected,
   clearedOwner,

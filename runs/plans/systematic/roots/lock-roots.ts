@@ -17,7 +17,8 @@ import { readerRoots } from './reader-roots.ts'
 import type { SearchRoot } from './root.ts'
 
 /** PostgreSQL accepts 100 connections by default. */
-const CROWDS = [MANY_HOLDS, 32, 96]
+const CONNECTIONS_MAX = 100
+const CROWDS = [MANY_HOLDS, 32, CONNECTIONS_MAX - 4]
 
 /** The number of jobs that have got a connection and still use it when the first work ends. */
 const connectedIn = ({ facts, requests }: TracedRun): number => {
@@ -39,6 +40,23 @@ const crowd = (lock: SearchedLock, [length = 0, ...larger]: readonly number[]): 
     larger.length > 0 && 'sql' in lock.setup.algorithm.needs && connectedIn(run) >= length
       ? crowd(lock, larger)
       : undefined,
+})
+
+/** Whether the first client has connected to its database for more than one hold. */
+const connectsForEachHold = ({ connects }: TracedRun): boolean =>
+  new Set(connects.flatMap(({ client, hold }) => (client === FIRST ? hold : []))).size > 1
+
+/** One hold a second, until a connection that each leaves open would have used up those of the server. */
+const manyHolds = ({ times }: SearchedLock): SearchRoot => ({
+  name: 'many holds',
+  scene: {
+    scripts: [
+      Array.from({ length: CONNECTIONS_MAX + 2 }, (_, index) => ({
+        atMs: times.readyMs + 1_000 * index,
+        workMs: 10,
+      })),
+    ],
+  },
 })
 
 /** The replicas of a SQL server to which a model sends requests. Real code names them. */
@@ -67,7 +85,12 @@ export function* lockRoots(
   const waiting = { scripts: [[usual], waiter] }
 
   yield* permitRoots(lock)
-  yield { name: 'at once', scene: atOnce, first: {} }
+  yield {
+    name: 'at once',
+    scene: atOnce,
+    first: {},
+    larger: (run) => (connectsForEachHold(run) ? manyHolds(lock) : undefined),
+  }
   const work = transaction ? ['refused', 'pause', 'reply-lost', 'late'] : ['refused']
   yield {
     name: 'alone',

@@ -71,3 +71,27 @@ export const takesTurns = {
   },
   release,
 }
+
+const RENEW = `redis.call('set', KEYS[1], ARGV[1], 'NX')
+  if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('pexpire', KEYS[1], ${TTL_MS}) end`
+
+export const notesStart = {
+  async acquire(name) {
+    const held = await take(name)
+    if (!held) return undefined
+    const renew = () => void redis.eval(RENEW, 1, name, held.owner).catch(() => {})
+    const timer = setInterval(renew, TTL_MS / 4)
+    try {
+      await redis.set('last-start', Date.now())
+      return { ...held, timer }
+    } catch (error) {
+      await release(held).catch(() => {})
+      clearInterval(timer)
+      throw error
+    }
+  },
+  release(held) {
+    clearInterval(held.timer)
+    return release(held)
+  },
+}

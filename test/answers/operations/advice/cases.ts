@@ -51,6 +51,11 @@ export const CASES: Readonly<
     says: 'ok + unknown',
   },
   noOverlap: { ...own('writes#noOverlap'), scene: jobScene(2, []), says: 'no lock helps' },
+  readInnerErrors: {
+    ...own('recovery#readInnerErrors'),
+    scene: jobScene(2, []),
+    says: 'inside MULTI failed with WRONGTYPE',
+  },
   keepGuard: {
     ...own('recovery#keepGuard'),
     scene: jobScene(2, []),

@@ -24,6 +24,17 @@ export const [keepGuard, keepGuardFixed] = both((isFixed) => ({
   invariant: atMostOne,
 }))
 
+// An earlier version has left a string in the key that is now a set.
+export const [readInnerErrors, readInnerErrorsFixed] = both((isFixed) => ({
+  locksim: { ...locksim, accepts: ['forgets', 'failover', 'clock'] },
+  setup: () => redis.set('reminded', 0),
+  async job(n) {
+    const [[error, added]] = await redis.multi().sadd('reminded', 7).scard('reminded').exec()
+    if (added !== 0 && !(isFixed && error)) await order(n)
+  },
+  invariant: atMostOne,
+}))
+
 export const [recordResult, recordResultFixed] = both((isFixed) => ({
   job: (n) =>
     inTransaction(async (client) => {

@@ -1,6 +1,6 @@
 /** What each request of a run did to a table, a key or a host. */
 
-import type { TraceEvent } from '#sim'
+import type { Reply, TraceEvent } from '#sim'
 import { jobRequestsIn, shapeOfText } from '../../../../engine/requests/job-requests.ts'
 import { meaningOf } from '../../../../engine/requests/request-meaning.ts'
 import type { RequestMeaning } from '../../../../engine/requests/request-meaning.ts'
@@ -20,12 +20,22 @@ export interface Access extends RequestMeaning {
   readonly endedMs: number
   /** Whether it has changed data for good. */
   readonly hasWritten: boolean
+  /** The code of an error among the replies of EXEC, which no client library throws by itself. */
+  readonly innerError: string | undefined
   /** Whether its job has not learned the result. */
   readonly isReplyLost: boolean
 }
 
 /** A job that begins another transaction has given up the last one, or uses two connections. Its end is then unknown. */
 const ENDS_TRANSACTION = /^(?:commit|end|exec|rollback(?! to)|discard|begin|start|multi)\b/i
+
+const innerErrorOf = (reply: unknown): string | undefined => {
+  const { value } = Object(reply) as { readonly value?: unknown }
+  const replies = (Array.isArray(value) ? value : []) as readonly (Reply<unknown> | null)[]
+  return replies
+    .flatMap((one) => (one?.ok === false && one.why === 'refused' ? one.code : []))[0]
+    ?.replace(/ .*/, '')
+}
 
 /** The requests of a full trace, in the order in which they were sent. */
 export const accessesIn = (events: readonly TraceEvent[]): readonly Access[] =>
@@ -38,6 +48,7 @@ export const accessesIn = (events: readonly TraceEvent[]): readonly Access[] =>
       arrivedMs: request.arrivedMs ?? Infinity,
       askedMs: request.sent?.atMs ?? 0,
       doneMs: request.answered?.atMs ?? Infinity,
+      innerError: innerErrorOf(request.answered?.body),
       isReplyLost: /is lost$|^no reply/.test(request.reply ?? 'no reply'),
     }))
     .map((one, index, all) => {

@@ -19,6 +19,7 @@ import { abandonedClaim, neverFinished } from './unfinished-work.ts'
 import { overlapAtHost, overtakenWrite, unguardedWrite } from './unguarded-writes.ts'
 import {
   halfDone,
+  ignoredInnerError,
   ignoredResult,
   repeatedAfterLock,
   repeatedByNextJob,
@@ -37,6 +38,7 @@ function* noOverlap({ jobs, ending }: FailedJobs) {
 
 /** A cause comes before what follows from it: work that is not awaited also runs outside of its lock, and then relies on an old read. */
 const WRONG_DATA: readonly Finder[] = [
+  ignoredInnerError,
   lostMicroseconds,
   staleReplica,
   sameTimeInData,

@@ -22,6 +22,11 @@ export const JOB_REPAIRS = {
       'no lock helps',
       'no two jobs overlapped, so no lock helps: let a job check what earlier ones have done. If these data are right after several jobs, correct the invariant',
     ),
+  readInnerErrors: (code: string) =>
+    tested(
+      'check the replies of EXEC',
+      `a command inside MULTI failed with ${code}, and the job went on: check each reply of EXEC for an error, and stop if there is one`,
+    ),
   keepGuard: (write: string, key: string, end: string) =>
     tested(
       'keep the key',

@@ -158,3 +158,11 @@ export function* halfDone({ jobs, calm, recovery, ending, isChecked }: FailedJob
       yield JOB_REPAIRS.finishLater(...names)
   }
 }
+
+/** A job has written after a command of its MULTI had failed. */
+export function* ignoredInnerError({ jobs, isChecked }: FailedJobs) {
+  for (const { requests, writes } of haveReturned(jobs))
+    for (const { innerError, doneMs } of requests)
+      if (innerError && writes.some((one) => one.askedMs > doneMs && isChecked(one)))
+        yield JOB_REPAIRS.readInnerErrors(innerError)
+}
