@@ -20,8 +20,7 @@ export interface CodePlace {
   readonly line: number
 }
 
-const shownPath = (root: string, file: string): string =>
-  relative(root, file).replaceAll(sep, '/')
+const shownPath = (root: string, file: string): string => relative(root, file).replaceAll(sep, '/')
 
 /** A place as a trace names it, relative to the folder of the module: `my-lock.ts:12`. */
 export const placeText = (module: string, { file, line }: CodePlace): string =>
