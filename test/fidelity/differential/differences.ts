@@ -39,7 +39,10 @@ export const knownDifferences: readonly KnownDifference[] = [
     model: 'redis-semaphore',
     what: 'A refresh that is rejected ends the process of the package. In the model the next interval tries again.',
     why: 'The application of the model handles `unhandledRejection`, as services do that log it.',
-    shownBy: { 'B3c.1': 'exclusion/belief, exclusion/effect, lost-update, availability' },
+    shownBy: {
+      'B3c.1': 'exclusion/belief, exclusion/effect, lost-update, deadlock-freedom, availability',
+      'B3c.1/repaired': 'deadlock-freedom',
+    },
   },
   {
     model: 'redis-semaphore',
