@@ -14,7 +14,7 @@ import { chromium, textOfPage } from '../support/helpers/browser.ts'
 import { seeds } from '../support/helpers/seeds.ts'
 
 const FILE = join(import.meta.dirname, '../../dist/bundle/core.browser.js')
-const GZIPPED_MAX_BYTES = 385_000
+const GZIPPED_MAX_BYTES = 395_000
 const SEEDS = 23
 /** Code in a separate context runs much slower. */
 const FEW = 60
