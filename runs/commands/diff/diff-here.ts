@@ -5,13 +5,14 @@ import { examiningOf, ranksToCatchUp } from './compare-profiles.ts'
 import { bySide, comparedPlans, compareRuns } from './compare.ts'
 import type { CampaignOptions } from '../fuzz/campaign.ts'
 import type { Side, Versions } from './compare.ts'
+import { failuresOf } from './diff-outcome.ts'
 import { explainTask } from './diff-tasks.ts'
 import type { FoundDifference } from './diff-tasks.ts'
 import { suspectGroupsOf } from './diff-suspects.ts'
 import type { SuspectGroup } from './diff-suspects.ts'
 import { diffResultOf } from './diff-versions.ts'
 import type { DiffResult } from './diff-versions.ts'
-import { isRegression } from '../../engine/endings/endings.ts'
+import { isDefect, isRegression } from '../../engine/endings/endings.ts'
 import { refuseMixed } from '../../engine/plan/only-locks.ts'
 import { keptOrFresh } from '../../engine/runner/kept-packages.ts'
 import type { Keeping } from '../../engine/runner/kept-packages.ts'
@@ -55,10 +56,23 @@ export const mayBeWorse = ({
 export const worseHere = (versions: Versions, options: CountedOptions): DiffResult =>
   keptOrFresh((keeping) => {
     const { groups, explain, resultWith } = compareHere(versions, options, keeping)
+    const isWorse = (...found: readonly FoundDifference[]): boolean =>
+      failuresOf(resultWith(found), 'after').length > 0
+    let repaired: readonly FoundDifference[] | undefined
     for (const group of groups.filter(mayBeWorse)) {
       const difference = explain(group)
-      const result = difference && resultWith([difference])
-      if (result !== undefined && result.found.length > 0) return result
+      if (difference === undefined || !isWorse(difference)) continue
+      const { ending, wasHidden = false } = difference
+      // A new limit, or a defect that was hidden, can be the price of a repair.
+      if (ending !== undefined && (wasHidden || !isDefect(ending.name))) {
+        repaired ??= groups
+          .filter(
+            (one) => one.failing === 'before' && (one.fixed !== undefined || isDefect(one.ending)),
+          )
+          .flatMap((one) => explain(one) ?? [])
+        if (!isWorse(difference, ...repaired)) continue
+      }
+      return resultWith([difference])
     }
     return resultWith([])
   })

@@ -37,7 +37,7 @@ const DEFECTS: readonly (readonly [name: string, defect: string | undefined])[] 
   ['leader', 'never-expires'],
   ['statsd', 'ends-other'],
   ['callers-transaction', undefined],
-  ['query-builder', 'not-renewed'],
+  ['query-builder', 'granted-twice'],
   ['aborted-sleep', undefined],
   ['clear-immediate', undefined],
   ['sequelize', undefined],
