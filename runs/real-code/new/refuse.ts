@@ -36,7 +36,8 @@ export const refuseModule = ({ what, file }: Target, candidates: readonly Candid
 
 /** @throws InputError for the client of another backend than Redis, which is no lock or is not simulated, whether it is installed or not */
 export const refuseBackendClient = (what: string): void => {
-  if (what === 'pg' || what === 'postgres' || isOrm(what)) {
+  // Knex has a lock of its own, for its migrations.
+  if (what === 'pg' || what === 'postgres' || (isOrm(what) && what !== 'knex')) {
     throw new InputError(
       `${what} is a client of PostgreSQL, not a lock; name the file that takes the lock: ${commandLine(['new', '--real', './my-lock.ts'])}`,
     )
