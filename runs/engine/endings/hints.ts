@@ -137,7 +137,6 @@ export const UNTESTED_HINTS = {
     'that task belongs to a package: give it a callback for errors or for a lost lock if it takes one; otherwise the package itself needs a catch there',
   reportInsteadOfThrow:
     'do not throw there: tell the holder by a callback such as `lost`, or by an AbortSignal',
-  shorterTimer: 'renew after a third of the lease, and check the unit: timers count milliseconds',
   renewalConnection: 'renew on the connection that the lock has, or keep one free for the renewal',
   reachRenewal:
     'check each condition between the timer and its request, and let the renewal wait for no mutex, queue or connection that is taken during the work',

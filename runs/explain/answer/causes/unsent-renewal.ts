@@ -1,6 +1,7 @@
 /** unsentRenewal: a holder has a timer for its renewal, and its lease ends before that has sent anything. */
 
-import { UNTESTED_HINTS } from '../../../engine/endings/hints.ts'
+import { HINTS, UNTESTED_HINTS } from '../../../engine/endings/hints.ts'
+import type { Hint } from '../../../engine/endings/hints.ts'
 import { holdRecordsAt } from '../../../engine/endings/hold-records.ts'
 import { roundedDuration } from '../../../engine/plan/fault-words.ts'
 import { unsentRenewalIn } from '../../../engine/requests/renewal-timer.ts'
@@ -17,11 +18,11 @@ export const unsentRenewal: Cause = ({ log, breach, own, isWait }) => {
   const timer = unsentRenewalIn(log, hold, atMs)
   if (timer === undefined) return undefined
   const { ms, setMs, fired = Infinity, waitsFor, line } = timer
-  const cause = (what: string, repair: keyof typeof UNTESTED_HINTS) =>
+  const cause = (what: string, repair: Hint) =>
     ({
       requests: [],
       fact: `${withLine('the timer of the renewal', line)} ${what}`,
-      repairs: [UNTESTED_HINTS[repair]],
+      repairs: [repair],
       lines: [line],
       excludesHints: true,
       mayBeMeant: true,
@@ -29,11 +30,14 @@ export const unsentRenewal: Cause = ({ log, breach, own, isWait }) => {
   if (setMs + ms >= atMs)
     return cause(
       `is set to ${roundedDuration(ms)}, so the lease ends before it fires`,
-      'shorterTimer',
+      HINTS.renewInTime,
     )
   // A pause has kept it from firing.
   if (fired >= atMs) return undefined
   return waitsFor === undefined
-    ? cause(`fires after ${roundedDuration(ms)}, but no renewal leaves the process`, 'reachRenewal')
-    : cause(`fires, but the renewal waits for ${waitsFor}`, 'renewalConnection')
+    ? cause(
+        `fires after ${roundedDuration(ms)}, but no renewal leaves the process`,
+        UNTESTED_HINTS.reachRenewal,
+      )
+    : cause(`fires, but the renewal waits for ${waitsFor}`, UNTESTED_HINTS.renewalConnection)
 }
