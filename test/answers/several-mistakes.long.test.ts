@@ -1,4 +1,4 @@
-/** Which mistake of a lock is told first, and that a known one hides no other. */
+/** The worst defect of a lock is reported first, and a known defect does not hide another one. */
 
 import { describe, expect, it } from 'vitest'
 import { parsePlan, PLAN_FORMAT } from '../../runs/engine/plan/plan.ts'

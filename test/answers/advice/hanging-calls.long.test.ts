@@ -51,7 +51,7 @@ it('an acquire that blocks in Redis is shown with the timeout of its request', a
   expect(repair.cause).toMatch(/^BRPOP \(line \d+\) has a timeout of 1.4 h, so it still waits/)
 })
 
-it('a client that has given up its connection is told from one that hangs', async () => {
+it('a client that has given up its connection gets another cause than one that hangs', async () => {
   const { repair } = await reportOn('reconnect 1')
   expect(repair.cause).toMatch(/never connects again after .* calls fail without a request/)
 })

@@ -24,7 +24,7 @@ export const [keepGuard, keepGuardFixed] = both((isFixed) => ({
   invariant: atMostOne,
 }))
 
-// An earlier version has left a string in the key that is now a set.
+// The key holds a string, so the commands for a set fail inside MULTI.
 export const [readInnerErrors, readInnerErrorsFixed] = both((isFixed) => ({
   locksim: { ...locksim, accepts: ['forgets', 'failover', 'clock'] },
   setup: () => redis.set('reminded', 0),
