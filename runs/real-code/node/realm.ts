@@ -33,6 +33,8 @@ import type {
 import { Patcher } from './patches/library-patch.ts'
 import type { ClientLibraries } from './patches/library-patch.ts'
 import { fullPool } from './patches/postgres-attribution.ts'
+import { Promises } from './promises.ts'
+import type { PromiseSource } from './promises.ts'
 import { Refusals } from './refusals.ts'
 import { packagesOnStack } from './source-line.ts'
 import type { SourceLine } from './source-line.ts'
@@ -76,36 +78,6 @@ const GLOBALS = [
 /** Enough to get out of a library for assertions. */
 const ERROR_FRAMES = 12
 
-const FRAME = Symbol('frame')
-const HANDLED = Symbol('handled')
-const LINE = Symbol('line')
-const PARENT = Symbol('parent')
-const FOLLOWERS = Symbol('followers')
-
-/** A promise of the realm with our own data. */
-interface Watched extends Promise<unknown> {
-  [FRAME]?: Frame | undefined
-  /** The line of the user's code that has made it. Known only while a full trace is recorded. */
-  [LINE]?: string | undefined
-  /** `reported`: it has no handler, and the program was told of its rejection. */
-  [HANDLED]?: boolean | 'reported'
-  /** The promise that it follows, if that was pending. */
-  [PARENT]?: Watched | undefined
-  /** How many promises follow it, while it is pending. */
-  [FOLLOWERS]?: number | 'settled'
-}
-
-/**
- * For `await 5` or `await thenable`, the engine creates a promise that seems to follow that of the async function. It goes on
- * while its parent is pending, which shows that it is no handler.
- */
-const leaveParent = (promise: Watched): void => {
-  const parent = promise[PARENT]
-  if (parent === undefined) return
-  promise[PARENT] = undefined
-  if (typeof parent[FOLLOWERS] === 'number' && --parent[FOLLOWERS] === 0) parent[HANDLED] = false
-}
-
 const require = createRequire(import.meta.url)
 
 /** Runs all simulated processes of a thread, one at a time. A turn ends when the process has nothing left to do. */
@@ -123,7 +95,7 @@ export class Realm {
   frame: Frame | undefined
   caller: Caller | undefined
   /** Where the promise was made whose rejection is being reported to the program. */
-  unhandled: { readonly frame: Frame | undefined; readonly line: string | undefined } | undefined
+  unhandled: PromiseSource | undefined
   private running: RealmProcess | undefined
   /** Finds the current line of the user's code, if a trace needs it. */
   lineNow: (() => SourceLine | undefined) | undefined
@@ -134,11 +106,7 @@ export class Realm {
   /** How many timers, connections and outputs processes have asked for. */
   private effects = 0
   private readonly calls = new CallRecorder()
-  private settled: Watched[] = []
-  /** Promises that have got a handler after their rejection was reported. */
-  private readonly handledLate: Watched[] = []
-  /** Whether promises were created or settled since the last drain. */
-  private hasPromises = false
+  private readonly promises = new Promises()
   /** The frame that got a line in the running task, and the frame before that. */
   private lined: { readonly inner: Frame; readonly outer: Frame } | undefined
 
@@ -274,13 +242,14 @@ export class Realm {
       made: (promise, of) => this.made(promise, of),
       resumed: (promise) => {
         this.lined = undefined
-        leaveParent(promise)
         this.running?.waits?.runs(promise)
-        const frame = (promise as Watched)[FRAME]
-        this.frame = frame
+        const frame = (this.frame = this.promises.resume(promise))
         if (frame !== undefined) this.running?.jobs?.resumed(frame)
       },
-      settled: (promise) => this.settle(promise),
+      settled: (promise) => {
+        this.promises.settle(promise)
+        this.running?.waits?.settles(promise)
+      },
       runEnded: () => {
         links.cut()
         this.own.runEnded()
@@ -304,10 +273,10 @@ export class Realm {
 
   /** Runs the promises of a process until none has anything left to do. */
   drain(running: RealmProcess): void {
-    if (!this.hasPromises) return
+    if (!this.promises.needDrain) return
     this.running = running
     this.nothing.runInContext(this.context)
-    this.hasPromises = false
+    this.promises.needDrain = false
     this.running = undefined
   }
 
@@ -320,7 +289,7 @@ export class Realm {
       if (promise.constructor.name === 'Promise') void promise.then(ignore, ignore)
     }
     this.nothing.runInContext(this.context)
-    this.settled = []
+    this.promises.forgetSettled()
   }
 
   /** Returns a function that calls a listener for the job that is adding it now, or undefined if no job is. */
@@ -422,29 +391,25 @@ export class Realm {
   /** Reports unhandled rejections to a process, and earlier ones that it has handled by now. */
   tellRejections(running: RealmProcess): void {
     this.tellUnhandled(running)
-    if (this.handledLate.length === 0) return
-    for (const promise of this.handledLate.splice(0)) {
+    for (const promise of this.promises.takeHandledLate()) {
       running.nextTick(() => this.inside.handledLate(promise))
     }
   }
 
   private tellUnhandled(running: RealmProcess): void {
-    if (this.settled.length === 0) return
-    const lost = this.settled.filter((promise) => promise[HANDLED] !== true)
-    this.settled = []
+    const lost = this.promises.takeUnhandled()
     if (lost.length === 0) return
     this.running = running
     const { lineNow } = this
     // These promises are locksim's own, so no stack is taken for them.
     this.lineNow = undefined
-    this.inside.rejected(lost, (promise: Watched) => {
-      promise[HANDLED] = 'reported'
-      this.unhandled = { frame: promise[FRAME], line: promise[LINE] }
+    this.inside.rejected(lost, (promise) => {
+      this.unhandled = this.promises.report(promise)
     })
     this.lineNow = lineNow
     this.drain(running)
     this.unhandled = undefined
-    this.settled = []
+    this.promises.forgetSettled()
   }
 
   /** Each promise keeps its own line, because requests may run in parallel, or begin only when they are awaited. */
@@ -459,26 +424,11 @@ export class Realm {
     return line
   }
 
-  private made(promise: Watched, of: Watched | undefined): void {
-    this.hasPromises = true
-    if (this.lineNow !== undefined) promise[LINE] = this.noteLine()
-    promise[FRAME] = this.frame
-    if (of === undefined) return
-    if (of[HANDLED] === 'reported') this.handledLate.push(of)
-    of[HANDLED] = true
-    const followers = of[FOLLOWERS] ?? 0
-    if (followers === 'settled') return
-    of[FOLLOWERS] = followers + 1
-    promise[PARENT] = of
-    this.running?.waits?.awaits(promise)
-  }
-
-  private settle(promise: Watched): void {
-    this.hasPromises = true
-    leaveParent(promise)
-    promise[FOLLOWERS] = 'settled'
-    this.running?.waits?.settles(promise)
-    this.settled.push(promise)
+  private made(promise: Promise<unknown>, parent: Promise<unknown> | undefined): void {
+    const line = this.lineNow === undefined ? undefined : this.noteLine()
+    this.promises.made(promise, this.frame, line)
+    if (parent !== undefined && this.promises.follow(promise, parent))
+      this.running?.waits?.awaits(promise)
   }
 }
 
