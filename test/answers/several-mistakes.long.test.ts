@@ -45,6 +45,15 @@ describe('a lock with several mistakes', () => {
   })
 })
 
+describe('the headline of a lock that is taken from its holder', () => {
+  it.each([
+    ['overwrites', /before its lease of 10 s is over$/],
+    ['overwritesForGood', /before it is released$/],
+  ])('mentions a lease only if the lock has one: %s', async (name, words) => {
+    expect((await toldByRun(name, OVERLAP))?.ending?.breach?.text).toMatch(words)
+  })
+})
+
 describe('the cause of two holders', () => {
   it('is the start of a process only if later attempts delete nothing', async () => {
     expect((await toldByRun('cleansAtStart', OVERLAP))?.repair?.cause).toMatch(

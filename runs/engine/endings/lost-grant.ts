@@ -67,6 +67,12 @@ export const followsSignal = (run: FailedRun, { client, atMs }: Revoked): boolea
 export const leaseWords = ({ measured, setup }: FailedRun): string =>
   measured.carrier === 'lease' ? `its lease of ${roundedDuration(workMaxMsOf(setup))}` : 'its lease'
 
+/** The same as a clause, for a grant that another client has ended. Not every lock has a lease. */
+export const tooEarlyWords = (run: FailedRun): string =>
+  run.measured.carrier === 'nothing' || run.setup.ttlMs === Infinity
+    ? 'before it is released'
+    : `before ${leaseWords(run)} is over`
+
 /** Whether a grant ended before its lease was over. */
 export const isYoung = (
   run: FailedRun,

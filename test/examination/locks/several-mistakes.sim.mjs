@@ -20,6 +20,9 @@ export const overwrites = lockWith(
   ({ name }) => redis.del(name),
 )
 
+// SET has neither NX nor an expiry.
+export const overwritesForGood = lockWith((name, owner) => redis.set(name, owner))
+
 // Two clients can both find the lock free, and the lock of a dead client never expires.
 export const racesAndStays = lockWith(
   async (name, owner) => !(await redis.get(name)) && redis.set(name, owner),

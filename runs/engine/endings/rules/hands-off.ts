@@ -3,7 +3,7 @@
 import { isClient } from '../../plan/lock-setup.ts'
 import type { FailedRun, Revoked } from '../failed-run.ts'
 import { UNTESTED_HINTS } from '../hints.ts'
-import { isTakeover, isUnlockRepeated, leaseWords } from '../lost-grant.ts'
+import { isTakeover, isUnlockRepeated, tooEarlyWords } from '../lost-grant.ts'
 import { requestBehind } from './rule.ts'
 import type { Broken, ForeignChange, Rule } from './rule.ts'
 
@@ -19,7 +19,7 @@ const ended = (run: FailedRun, revoked: Revoked): Broken => {
   const { client, by } = found
   if ((revoked.by?.activity === 'acquiring' && by !== client) || isTakeover(run, revoked)) {
     const verb = isClient(by) && isTakeover(run, revoked) ? 'overwrites' : 'removes'
-    const text = `${by} ${verb} the lock of ${client} before ${leaseWords(run)} is over`
+    const text = `${by} ${verb} the lock of ${client} ${tooEarlyWords(run)}`
     return { ...found, way: 'taken-early', text }
   }
   if (by !== client)

@@ -5,7 +5,7 @@ import { isClient } from '../../plan/lock-setup.ts'
 import type { FailedRun, Revoked } from '../failed-run.ts'
 import { serverFailure } from '../failed-run.ts'
 import { HINTS } from '../hints.ts'
-import { isTakeover, isUnlockRepeated, leaseWords } from '../lost-grant.ts'
+import { isTakeover, isUnlockRepeated, tooEarlyWords } from '../lost-grant.ts'
 import type { LostGrant } from '../lost-grant.ts'
 import { ownRequests, requestBehind } from './rule.ts'
 import type { Broken, Rule } from './rule.ts'
@@ -38,7 +38,7 @@ const takenOver = (run: FailedRun, revoked: Revoked): Broken | undefined => {
   const request = requestBehind(run, revoked)
   const { by, client, stage } = request
   if (stage !== 'acquire' || !isClient(by) || !isTakeover(run, revoked)) return undefined
-  const text = `${by} takes the lock of ${client} before ${leaseWords(run)} is over`
+  const text = `${by} takes the lock of ${client} ${tooEarlyWords(run)}`
   return { name: 'ends-other', way: 'taken-early', ...request, text }
 }
 
