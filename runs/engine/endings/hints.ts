@@ -40,6 +40,14 @@ export const HINTS = {
   renewEveryHold: 'renew the lease in every hold, before it ends',
   renewAfterError: 'go on after a renewal that failed or got no answer',
   renewSooner: 'leave time for a second try: renew after a third of the lease or sooner',
+  catchInTask:
+    'catch the error inside that task; if a renewal fails, try again, and tell the holder when the lock may be lost',
+  reportInsteadOfThrow:
+    'do not throw there: tell the holder by a callback such as `lost`, or by an AbortSignal',
+  renewalConnection:
+    'give the renewal a pool of its own, so that the work cannot use up its connections',
+  reachRenewal:
+    'check each condition between the timer and its request, and let the renewal wait for no mutex, queue or connection that is taken during the work',
   moveExpiry:
     'a renewal must move the expiry of the lock: compare its key, its value and its condition with what acquire stores',
   longerRenewal: 'a renewal must set a lease that lasts until the next one',
@@ -131,15 +139,8 @@ export const UNTESTED_HINTS = {
   tokenWithLock: 'give each grant a higher token, in the step that takes the lock',
   serverClock: 'let the server compute and compare the expiry, by its own clock',
   serveInOrder: 'serve waiting clients in the order in which they have asked',
-  catchInTask:
-    'catch the error inside that task; if a renewal fails, try again, and tell the holder when the lock may be lost',
   catchInPackage:
     'that task belongs to a package: give it a callback for errors or for a lost lock if it takes one; otherwise the package itself needs a catch there',
-  reportInsteadOfThrow:
-    'do not throw there: tell the holder by a callback such as `lost`, or by an AbortSignal',
-  renewalConnection: 'renew on the connection that the lock has, or keep one free for the renewal',
-  reachRenewal:
-    'check each condition between the timer and its request, and let the renewal wait for no mutex, queue or connection that is taken during the work',
   keepConnection: 'keep the connection that has the lock open, and in use',
 } as const
 

@@ -97,6 +97,12 @@ const BY_FUNCTION = edited(
 /** A timeout of the socket would end the wait, too. */
 const POPS = edited(own('waits#pops'), [', { socketTimeout: 15_000 }', ''])
 
+const REPORTS_LOSS = edited(
+  KEY,
+  ['async (name)', 'async (name, lost)'],
+  ['.catch(() => {})', '.then((isOwn) => { if (!isOwn) lost() }, () => {})'],
+)
+
 const ENDLESS = edited(UNRENEWED, ["'PX', 10_000, ", ''])
 const IDLE = withSettings(SESSION, 'idle_session_timeout=10s')
 const DRAINS = known('sigterm#drains')
@@ -231,6 +237,10 @@ export const HINT_CASES: CasesOf<keyof typeof HINTS> = {
   renewSooner: [
     undoing(edited(KEY, ['socketTimeout', 'maxRetriesPerRequest: 0, $&']), ['2_000', '5_000']),
   ],
+  reachRenewal: [undoing(KEY, ['void redis.eval(RENEW', 'got === true && $&'])],
+  renewalConnection: [undoing(own('renewed-row'), ['renewals.query', 'pool.query'])],
+  catchInTask: [undoing(KEY, ['.catch(() => {})', ''])],
+  reportInsteadOfThrow: [undoing(REPORTS_LOSS, ['lost()', "throw new Error('lost')"])],
   moveExpiry: [undoing(KEY, ['10000)', "10000, 'LT')"])],
   longerRenewal: [undoing(KEY, ['10000)', '1000)'])],
   stopRenewal: [undoing(KEY, ['clearInterval(timer)', ''], [RELEASE, '$&; clearInterval(timer)'])],

@@ -1,6 +1,6 @@
 /** uncaughtError: real code throws in a timer, or leaves a rejected promise without a handler, which ends its process. */
 
-import { UNTESTED_HINTS } from '../../../engine/endings/hints.ts'
+import { HINTS, UNTESTED_HINTS } from '../../../engine/endings/hints.ts'
 import { nameOfRequest, withLine } from './cause.ts'
 import type { Cause } from './cause.ts'
 
@@ -27,7 +27,7 @@ export const uncaughtError: Cause = ({ log, breach, factOf }) => {
       ...found,
       requests: [last],
       fact: `${nameOfRequest(last)} fails in a background task that has no catch, and Node ends the process at an unhandled rejection`,
-      repairs: [ofPackage ?? UNTESTED_HINTS.catchInTask],
+      repairs: [ofPackage ?? HINTS.catchInTask],
       lines: [startedAt, last.line],
     }
   const line = madeAt ?? startedAt
@@ -40,9 +40,7 @@ export const uncaughtError: Cause = ({ log, breach, factOf }) => {
     ...found,
     requests: isAnswered ? [last] : [],
     fact: `${what}, and Node then ends the process`,
-    repairs: [
-      ofPackage ?? (isLoss ? UNTESTED_HINTS.reportInsteadOfThrow : UNTESTED_HINTS.catchInTask),
-    ],
+    repairs: [ofPackage ?? (isLoss ? HINTS.reportInsteadOfThrow : HINTS.catchInTask)],
     lines: [line],
   }
 }

@@ -1,6 +1,6 @@
 /** unsentRenewal: a holder has a timer for its renewal, and its lease ends before that has sent anything. */
 
-import { HINTS, UNTESTED_HINTS } from '../../../engine/endings/hints.ts'
+import { HINTS } from '../../../engine/endings/hints.ts'
 import type { Hint } from '../../../engine/endings/hints.ts'
 import { holdRecordsAt } from '../../../engine/endings/hold-records.ts'
 import { roundedDuration } from '../../../engine/plan/fault-words.ts'
@@ -37,7 +37,7 @@ export const unsentRenewal: Cause = ({ log, breach, own, isWait }) => {
   return waitsFor === undefined
     ? cause(
         `fires after ${roundedDuration(ms)}, but no renewal leaves the process`,
-        UNTESTED_HINTS.reachRenewal,
+        HINTS.reachRenewal,
       )
-    : cause(`fires, but the renewal waits for ${waitsFor}`, UNTESTED_HINTS.renewalConnection)
+    : cause(`fires, but the renewal waits for ${waitsFor}`, HINTS.renewalConnection)
 }
