@@ -21,7 +21,7 @@ export const acquire = async (name) => {
   const owner = crypto.randomUUID()
   if ((await pool.query(TAKE, [name, owner])).rowCount === 0) return undefined
   const client = await pool.connect()
-  const timer = setInterval(() => renewals.query(RENEW, [name, owner]).catch(() => {}), 2_000)
+  const timer = setInterval(() => void renewals.query(RENEW, [name, owner]).catch(() => {}), 2_000)
   return { name, owner, client, timer }
 }
 
