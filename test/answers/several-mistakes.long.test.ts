@@ -7,6 +7,7 @@ import { run, Runner } from '../../runs/engine/runner/runner.ts'
 import { answerRun } from '../../runs/explain/answer/run-answer.ts'
 import { examine } from '../../runs/explain/examine/examine.ts'
 import { defectsOnlyIn } from '../../runs/explain/examine/examined.ts'
+import { commandIn } from '../support/helpers/command-in.ts'
 import { lockNamed, referenceIn, wholeAnswerOf } from './answer-of.ts'
 
 const pathOf = (name: string): string => `../../examination/locks/several-mistakes.sim.mjs#${name}`
@@ -43,6 +44,14 @@ describe('a lock with several mistakes', () => {
     const { repair } = (await toldByRun('clearsLate', added?.plan ?? {})) ?? {}
     expect(repair?.cause).toMatch(/a job of the same process, .* then sent no request$/)
   })
+})
+
+it('the full report shows the steps of a defect once, and names the other guarantees that it violates', async () => {
+  const options = '--full --runs 5 --effort 0 --faults none'.split(' ')
+  const lock = referenceIn(pathOf('overwrites'))
+  const { text } = await commandIn({}).locksim(['fuzz', lock, ...options])
+  expect(text).toContain('The defect ends-other, which is shown above, also violates lost-update.')
+  expect(text).not.toMatch(/overwrites violates lost-update/)
 })
 
 describe('the headline of a lock that is taken from its holder', () => {
