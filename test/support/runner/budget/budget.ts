@@ -15,7 +15,7 @@ interface SuiteBudget {
 /** Raise a number only with the reason in the commit. */
 const BUDGETS: readonly SuiteBudget[] = [
   { projects: ['quick'], total: 8_500, perTest: 3_000 },
-  { projects: ['long', 'isolated'], total: 3_900_000, perTest: 55_000 },
+  { projects: ['long', 'isolated'], total: 3_700_000, perTest: 55_000 },
 ]
 
 const SHOWN = 10
