@@ -6,6 +6,7 @@ import { worseHere } from '../../runs/commands/diff/diff-here.ts'
 import { confirmOwnEnding } from '../../runs/commands/diff/own-ending.ts'
 import { currentHost } from '../../runs/engine/plan/host.ts'
 import { Runner } from '../../runs/engine/runner/runner.ts'
+import { failsComparison } from '../../runs/plans/systematic/profile.ts'
 import { lockNamed } from './answer-of.ts'
 import { PAIRS, savedRepairs } from './repair-pairs.ts'
 import { FEW_SIMILAR_PLANS } from './saved-differences.ts'
@@ -28,6 +29,8 @@ describe.each(PAIRS)('$published and its repair', ({ published, repaired, defect
 
   it('is no worse with the repair in the first plans', async () => {
     const versions = { before: await lockNamed(published), after: await lockNamed(repaired) }
-    expect(worseHere(versions, { seed: 0, runs: 50, effort: 0 }).found).toEqual([])
+    const result = worseHere(versions, { seed: 0, runs: 50, effort: 0 })
+    expect(result.found).toEqual([])
+    expect(result.profileChanges.filter(failsComparison)).toEqual([])
   })
 })

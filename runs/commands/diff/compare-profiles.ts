@@ -50,6 +50,7 @@ export const comparedProfiles = (
   versions: Versions,
   { before, after }: Readonly<Record<Side, Examined>>,
   { guarantee: asked, faults }: CampaignOptions,
+  hasRepair: boolean,
 ): readonly ProfileChange[] =>
   [
     ...placeChanges(before.place, after.place),
@@ -68,7 +69,8 @@ export const comparedProfiles = (
       change.guarantee === 'progress' ||
       !isLiveness(change.guarantee) ||
       faults?.includes('crash') !== false
-    // A built-in lock is another lock, and no edit, so it may well have another lease.
-    const isEdit = change.weight !== 'changed' || !isTrusted(versions.after)
-    return isWanted && isAllowed && isEdit ? change : { ...change, weight: 'note' }
+    // A built-in lock is another lock, so it may well have another lease. So may a repaired one,
+    // because a defect such as a wrong unit distorts the measured times.
+    const isExpected = change.weight === 'changed' && (hasRepair || isTrusted(versions.after))
+    return isWanted && isAllowed && !isExpected ? change : { ...change, weight: 'note' }
   })

@@ -59,20 +59,23 @@ export const worseHere = (versions: Versions, options: CountedOptions): DiffResu
     const isWorse = (...found: readonly FoundDifference[]): boolean =>
       failuresOf(resultWith(found), 'after').length > 0
     let repaired: readonly FoundDifference[] | undefined
+    const repairs = (): readonly FoundDifference[] =>
+      (repaired ??= groups
+        .filter(
+          (one) => one.failing === 'before' && (one.fixed !== undefined || isDefect(one.ending)),
+        )
+        .flatMap((one) => explain(one) ?? []))
     for (const group of groups.filter(mayBeWorse)) {
       const difference = explain(group)
       if (difference === undefined || !isWorse(difference)) continue
       const { ending, wasHidden = false } = difference
       // A new limit, or a defect that was hidden, can be the price of a repair.
-      if (ending !== undefined && (wasHidden || !isDefect(ending.name))) {
-        repaired ??= groups
-          .filter(
-            (one) => one.failing === 'before' && (one.fixed !== undefined || isDefect(one.ending)),
-          )
-          .flatMap((one) => explain(one) ?? [])
-        if (!isWorse(difference, ...repaired)) continue
-      }
-      return resultWith([difference])
+      const mayBePrice = ending !== undefined && (wasHidden || !isDefect(ending.name))
+      if (!mayBePrice || isWorse(difference, ...repairs())) return resultWith([difference])
     }
-    return resultWith([])
+    // So can another lease.
+    const result = resultWith([])
+    return result.profileChanges.some(({ weight }) => weight === 'changed')
+      ? { ...result, profileChanges: resultWith(repairs()).profileChanges }
+      : result
   })

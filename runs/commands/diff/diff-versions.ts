@@ -21,6 +21,7 @@ import { campaignOptionsOf } from '../fuzz/campaign-options.ts'
 import { compareTask, explainTask } from './diff-tasks.ts'
 import type { FoundDifference } from './diff-tasks.ts'
 import { sortedDifferences } from './diff-outcome.ts'
+import { isDefect } from '../../engine/endings/endings.ts'
 import { hadSafeData, suspectGroupsOf } from './diff-suspects.ts'
 import { examinedBy, inOrder, LOST_MAX, sumOfLost } from '../fuzz/schedule.ts'
 import { openWorkers, searchKeptOrFresh } from '../fuzz/workers.ts'
@@ -105,6 +106,11 @@ export const diffResultOf = (
     examined && hasOwnPlans(versions)
       ? bySide((side) => searchedOperation(versions[side], examined[side], sums[side].endings))
       : undefined
+  const hadSafe = examined && hadSafeData({ sums, examined })
+  const sorted = sortedDifferences(found, versions, options, hadSafe)
+  const hasRepair = sorted.found.some(
+    ({ failing, ending }) => failing === 'before' && isDefect(ending?.name),
+  )
   return {
     ...counted,
     ...given({
@@ -113,8 +119,9 @@ export const diffResultOf = (
       search: examined?.after.search,
       caveats: examined?.after.caveats,
     }),
-    ...sortedDifferences(found, versions, options, examined && hadSafeData({ sums, examined })),
-    profileChanges: examined === undefined ? [] : comparedProfiles(versions, examined, options),
+    ...sorted,
+    profileChanges:
+      examined === undefined ? [] : comparedProfiles(versions, examined, options, hasRepair),
     undecided:
       operations || examined?.after.whyIncomplete === undefined ? [] : ['its systematic runs'],
     stopped: 'runs',
