@@ -8,8 +8,12 @@ import type { Examined, ExamineOptions } from '../../explain/examine/examined.ts
 import { placeChanges, profileChanges } from '../../plans/systematic/profile.ts'
 import type { ProfileChange } from '../../plans/systematic/profile.ts'
 import type { CampaignOptions } from '../fuzz/campaign.ts'
+import type { FoundDifference } from './diff-tasks.ts'
+import { isDefect } from '../../engine/endings/endings.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import { isTrusted } from '../../engine/plan/loaded.ts'
+import { isClient } from '../../engine/plan/lock-setup.ts'
+import { parsePlan } from '../../engine/plan/plan.ts'
 import { hasFailure } from '../../explain/diagnosis/failing-run.ts'
 import { defectsOnlyIn } from '../../explain/examine/examined.ts'
 import { otherSide, SIDES } from './compare.ts'
@@ -45,12 +49,19 @@ const releaseChanges = ({ before, after }: Versions): readonly ProfileChange[] =
     weight: 'worse',
   }))
 
+/** Whether a repaired defect may have shown in the runs that measure the lease. Their holder is killed before its release, and they have no other fault. */
+const hadDistortedLease = ({ failing, ending, counterexample }: FoundDifference): boolean =>
+  failing === 'before' &&
+  isDefect(ending?.name) &&
+  ending?.breach?.stage !== 'release' &&
+  parsePlan(counterexample.plan).faults.every((one) => one.kind === 'crash' && isClient(one.node))
+
 /** The changes of the profile. One that is outside of the requested guarantee or faults is a note. */
 export const comparedProfiles = (
   versions: Versions,
   { before, after }: Readonly<Record<Side, Examined>>,
   { guarantee: asked, faults }: CampaignOptions,
-  hasRepair: boolean,
+  found: readonly FoundDifference[],
 ): readonly ProfileChange[] =>
   [
     ...placeChanges(before.place, after.place),
@@ -69,8 +80,8 @@ export const comparedProfiles = (
       change.guarantee === 'progress' ||
       !isLiveness(change.guarantee) ||
       faults?.includes('crash') !== false
-    // A built-in lock is another lock, so it may well have another lease. So may a repaired one,
-    // because a defect such as a wrong unit distorts the measured times.
-    const isExpected = change.weight === 'changed' && (hasRepair || isTrusted(versions.after))
+    // A built-in lock is another lock, and no edit, so it may well have another lease.
+    const isExpected =
+      change.weight === 'changed' && (isTrusted(versions.after) || found.some(hadDistortedLease))
     return isWanted && isAllowed && !isExpected ? change : { ...change, weight: 'note' }
   })

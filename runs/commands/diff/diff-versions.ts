@@ -21,7 +21,6 @@ import { campaignOptionsOf } from '../fuzz/campaign-options.ts'
 import { compareTask, explainTask } from './diff-tasks.ts'
 import type { FoundDifference } from './diff-tasks.ts'
 import { sortedDifferences } from './diff-outcome.ts'
-import { isDefect } from '../../engine/endings/endings.ts'
 import { hadSafeData, suspectGroupsOf } from './diff-suspects.ts'
 import { examinedBy, inOrder, LOST_MAX, sumOfLost } from '../fuzz/schedule.ts'
 import { openWorkers, searchKeptOrFresh } from '../fuzz/workers.ts'
@@ -108,9 +107,6 @@ export const diffResultOf = (
       : undefined
   const hadSafe = examined && hadSafeData({ sums, examined })
   const sorted = sortedDifferences(found, versions, options, hadSafe)
-  const hasRepair = sorted.found.some(
-    ({ failing, ending }) => failing === 'before' && isDefect(ending?.name),
-  )
   return {
     ...counted,
     ...given({
@@ -121,7 +117,7 @@ export const diffResultOf = (
     }),
     ...sorted,
     profileChanges:
-      examined === undefined ? [] : comparedProfiles(versions, examined, options, hasRepair),
+      examined === undefined ? [] : comparedProfiles(versions, examined, options, sorted.found),
     undecided:
       operations || examined?.after.whyIncomplete === undefined ? [] : ['its systematic runs'],
     stopped: 'runs',
