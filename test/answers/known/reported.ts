@@ -157,7 +157,8 @@ export const REPORTED: readonly Truth[] = [
   {
     lock: 'redbeat-error.mjs#published',
     defects: 'without-lock',
-    also: 'not-renewed',
+    // After the error it starts no loop, so nothing renews the lock or reports its loss.
+    also: 'not-renewed never-told',
     limits: 'late cut-off forgets',
     may: 'clock failover',
     fix: /count an error.* as a refusal/,
