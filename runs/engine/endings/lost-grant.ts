@@ -67,7 +67,7 @@ export const followsSignal = (run: FailedRun, { client, atMs }: Revoked): boolea
 export const leaseWords = ({ measured, setup }: FailedRun): string =>
   measured.carrier === 'lease' ? `its lease of ${roundedDuration(workMaxMsOf(setup))}` : 'its lease'
 
-/** The same as a clause, for a grant that another client has ended. Not every lock has a lease. */
+/** `before its lease of 30 s is over`, or `before it is released` for a lock without a lease. */
 export const tooEarlyWords = (run: FailedRun): string =>
   run.measured.carrier === 'nothing' || run.setup.ttlMs === Infinity
     ? 'before it is released'

@@ -89,7 +89,7 @@ export class Promises {
     this.settled = []
   }
 
-  /** Notes that the program is told of a rejection. */
+  /** Marks a rejection as reported to the program, and returns where its promise was made. */
   report(promise: Watched): PromiseSource {
     promise[HANDLED] = 'reported'
     return { frame: promise[FRAME], line: promise[LINE] }
