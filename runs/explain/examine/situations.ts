@@ -80,7 +80,8 @@ interface Leased {
   readonly profile?: LockProfile | undefined
 }
 
-/** Whether the lease has changed, or the lock of a dead holder has only now begun to end. */
+/** Whether the lease has changed, or the lock of a dead holder has only now begun to end, before or after a renewal. */
 export const hasOtherLease = (before: Leased, after: Leased): boolean =>
   before.leaseMs !== after.leaseMs ||
-  (before.profile?.afterCrashMs === null && after.profile?.afterCrashMs !== null)
+  (before.profile?.afterCrashMs === null && after.profile?.afterCrashMs !== null) ||
+  (before.profile?.renewedLeaseMs === null && typeof after.profile?.renewedLeaseMs === 'number')
