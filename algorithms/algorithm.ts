@@ -14,7 +14,7 @@ export * from './base.ts'
 export interface Grant {
   /**
    * The fencing token: a number that grows with each grant. If `gives` returns `token: true`, the
-   * store can refuse late writes. See docs/fencing.md.
+   * store can refuse late writes. See docs/guides/fencing.md.
    */
   readonly token?: number
   /** When the hold expires, as the client computed it on its own clock. */
@@ -51,7 +51,7 @@ export interface Gives {
   readonly perDueTime?: boolean
   /**
    * Whether it is a read/write lock, whose grants for readers have `shared: true`; default false.
-   * See docs/own-lock.md#readwrite-locks.
+   * See docs/guides/write-a-model.md#readwrite-locks.
    */
   readonly shared?: boolean
 }
@@ -270,7 +270,7 @@ export interface Algorithm<
   /**
    * A condition on the servers' data, which is checked after each step of a server. It fails by
    * returning false or a message, or by throwing an error, as an assertion does. Like `holders`, it
-   * must not change anything. See docs/own-service.md#state-an-invariant.
+   * must not change anything. See docs/guides/own-service.md#state-an-invariant.
    */
   invariant?(
     views: Views<Needed>,

@@ -109,7 +109,7 @@ export interface AlgorithmBase<Needed extends Needs, Definitions extends Paramet
   /**
    * The guarantees that it documents, each as `{ guarantee, from }` with its source. They are
    * required for the exit code 0, and `--guarantee` adds one for a run. If the list is empty,
-   * `ownership` and `deadlock-freedom` are required. See docs/json.md#exit-codes.
+   * `ownership` and `deadlock-freedom` are required. See docs/reference/json.md#exit-codes.
    */
   readonly claims: readonly Claim[]
   /**

@@ -1,4 +1,4 @@
-/** `npm run bench:wait`: the seconds that a user waits for each step, as the table of docs/benchmarks.md. */
+/** `npm run bench:wait`: the seconds that a user waits for each step, as the table of docs/project/benchmarks.md. */
 
 import { mkdtempSync, rmSync } from 'node:fs'
 import { basename, join } from 'node:path'

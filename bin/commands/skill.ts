@@ -11,7 +11,7 @@ export const command = defineCommand({
   example: 'npx locksim skill > SKILL.md',
   declare: () => undefined,
   async run(_names, _options, io) {
-    const page = readFileSync(join(PACKAGE_FOLDER, 'docs/skill.md'), 'utf8')
+    const page = readFileSync(join(PACKAGE_FOLDER, 'docs/reference/skill.md'), 'utf8')
     io.out(withoutDownload(asCalledHere(page)))
     return 0
   },

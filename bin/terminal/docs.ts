@@ -15,4 +15,4 @@ const folder = existsSync(INSTALLED)
 export const DOCS = `${folder}/`
 
 /** The line after the reason why real code does not start. */
-export const START_HELP = `see ${DOCS}troubleshooting.md`
+export const START_HELP = `see ${DOCS}real-code/troubleshooting.md`

@@ -129,7 +129,7 @@ const endingTerms = (reference: Entries): readonly Term[] => {
 
 /** All meanings of all words. */
 export const allTerms = (): readonly Term[] => {
-  const glossary = entriesIn('words.md')
+  const glossary = entriesIn('reference/glossary.md')
   return [
     ...guaranteeTerms(glossary),
     ...verdictTerms(),

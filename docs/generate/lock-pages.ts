@@ -49,7 +49,7 @@ const toleratedBy = ({ peers }: AnyAlgorithm): readonly string[] => {
   if (peers === undefined) return []
   const assumed = PEER_FAULTS.filter((fault) => peers.tolerates?.includes(fault) !== true)
   return [
-    `- [Assumes](../peers.md): ${assumed.map((fault) => ASSUMPTIONS[fault].words).join('; ')}`,
+    `- [Assumes](../guides/peers.md): ${assumed.map((fault) => ASSUMPTIONS[fault].words).join('; ')}`,
   ]
 }
 
@@ -111,8 +111,8 @@ const overview = (): string =>
       ...tableOfLocks(),
       '## The pages of the locks',
       `Every lock has a page with its sources, documented guarantees, parameters and violations. Set a parameter with \`--set name=value\`, or
-under \`parameters\` in a [plan](../plans.md). A run fails if a lock violates a required guarantee: one that it documents, \`exclusion/effect\`, which
-every user of a lock needs, or \`once\` if [work is due](../schedulers.md).
+under \`parameters\` in a [plan](../guides/plans.md). A run fails if a lock violates a required guarantee: one that it documents, \`exclusion/effect\`, which
+every user of a lock needs, or \`once\` if [work is due](../real-code/schedulers.md).
 For a commit protocol, each client of a plan is a coordinator and each round is a transaction.
 Its \`agreement\` is always required, and its participants are a [service](services.md#participant).`,
     ],

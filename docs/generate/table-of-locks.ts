@@ -52,7 +52,7 @@ export const tableOfLocks = (): readonly string[] => {
       .map(([word, meaning]) => `- **${word}**: ${meaning}`)
       .join('\n'),
     '## The columns',
-    `${TABLE_PREMISES} Jobs take half a lease unless a column says otherwise. Each cell shows the worst of its plans, and a failure that needs no fault counts in every column; see [how it is measured](../comparing-locks.md#how-a-cell-is-measured).`,
+    `${TABLE_PREMISES} Jobs take half a lease unless a column says otherwise. Each cell shows the worst of its plans, and a failure that needs no fault counts in every column; see [how it is measured](../guides/compare-locks.md#how-a-cell-is-measured).`,
     columns.map(({ name, summary }) => `- ${code(name)}: ${summary}`).join('\n'),
     '## Models without a row',
     'The questions of the table do not fit these models. Those without servers have [a table of their own](peers.md).',

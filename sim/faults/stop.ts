@@ -46,7 +46,7 @@ export const stop = defineFault<v.InferOutput<typeof schema>>({
   noun: () => 'SIGTERM',
   endIsStated: true,
   isSignal: true,
-  /** They also have it if the lock reacts to SIGTERM. See docs/deploys.md. */
+  /** They also have it if the lock reacts to SIGTERM. See docs/real-code/deploys.md. */
   byNameOnly: true,
   calmer: ({ node, at, restartMs }) => ({
     kind: 'crash',

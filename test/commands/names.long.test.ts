@@ -55,7 +55,7 @@ describe('what needs no lock', () => {
   })
 
   it('skill prints the page for coding agents', async () => {
-    const page = readFileSync(new URL('../../docs/skill.md', import.meta.url), 'utf8')
+    const page = readFileSync(new URL('../../docs/reference/skill.md', import.meta.url), 'utf8')
     expect(await locksim('skill')).toEqual({
       code: 0,
       out: page.replaceAll('npx locksim', 'npx --no locksim'),

@@ -1,4 +1,4 @@
-/** The example of docs/peers.md. */
+/** The example of docs/guides/peers.md. */
 
 import { definePeers } from 'locksim'
 

@@ -6,7 +6,7 @@ import { defineAlgorithm, duration, monotonic, redisOwners, sleep } from 'locksi
 export const redisWaiting = defineAlgorithm({
   name: 'redis-waiting',
   summary: 'one Redis key with a TTL, and a fencing token from a counter; clients wait for it',
-  sources: ['docs/adding-a-lock.md'],
+  sources: ['docs/project/adding-a-lock.md'],
   steps: [
     'Acquire: SET lock value NX PX ttl with a random value; while the key exists, sleep and try again.',
     'INCR a second key: the fencing token.',

@@ -1,4 +1,4 @@
-/** An example of docs/own-lock.md: one script acquires the lock and creates its fencing token, another releases the lock. */
+/** An example of docs/guides/write-a-model.md: one script acquires the lock and creates its fencing token, another releases the lock. */
 
 import { defineAlgorithm, duration, redisOwners } from 'locksim'
 

@@ -1,4 +1,4 @@
-/** The layers of the code: which folders may import which others. See docs/architecture.md. */
+/** The layers of the code: which folders may import which others. See docs/project/architecture.md. */
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -175,8 +175,8 @@ describe('the folders', () => {
   const entriesOf = (folder: string): readonly string[] =>
     readdirSync(join(ROOT, folder)).filter((name) => !name.startsWith('.'))
 
-  it.each(['runs', 'test'])('of %s each have a line in docs/architecture.md', (top) => {
-    const page = readFileSync(join(ROOT, 'docs/architecture.md'), 'utf8')
+  it.each(['runs', 'test'])('of %s each have a line in docs/project/architecture.md', (top) => {
+    const page = readFileSync(join(ROOT, 'docs/project/architecture.md'), 'utf8')
     expect(entriesOf(top).filter((name) => !page.includes(`| \`${top}/${name}\``))).toEqual([])
   })
 })

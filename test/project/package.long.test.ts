@@ -40,7 +40,13 @@ describe('the package', () => {
   it('contains the required files and no others', () => {
     const paths = project.packed.map(({ path }) => path)
     const schema = 'docs/schemas/plan.schema.json'
-    for (const path of ['LICENSE', 'README.md', 'CHANGELOG.md', 'docs/tutorial.md', schema]) {
+    for (const path of [
+      'LICENSE',
+      'README.md',
+      'CHANGELOG.md',
+      'docs/start/test-your-code.md',
+      schema,
+    ]) {
       expect(paths).toContain(path)
     }
     const built = paths.filter((path) => path.startsWith('dist/'))

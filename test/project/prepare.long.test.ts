@@ -132,7 +132,7 @@ describe('the packages that npm ci leaves out', () => {
       const version = wanted.split('@').at(-1)
       expect(installedVersion(name, ROOT)).toBe(version)
       // Pages name a package with its version, as in "`redlock` 5.0.0".
-      const named = ['docs/findings.md', 'docs/supported.md']
+      const named = ['docs/project/findings.md', 'docs/real-code/supported.md']
         .flatMap((page) => unwrappedPage(page).split(`\`${name}\` `).slice(1))
         .flatMap((after) => /^\d+\.\d+\.\d+/.exec(after) ?? [])
       expect(named.filter((other) => other !== version)).toEqual([])

@@ -18,7 +18,7 @@ const TIMEOUT_MS = 600_000
 
 describe('${name}', () => {
   it('holds its guarantees without faults', () => {
-    // Three clients, each takes the lock twice. More fields: node_modules/locksim/docs/plans.md
+    // Three clients, each takes the lock twice. More fields: node_modules/locksim/docs/guides/plans.md
     const plan = parsePlan({
       format: 'locksim-plan/1',
       algorithm: ${variable}.name,

@@ -4,7 +4,7 @@ import type { Repair } from '../../engine/endings/endings.ts'
 import { HINTS } from '../../engine/endings/hints.ts'
 
 /** What each provider calls a setting, and whether it has it. */
-export const MANAGED = 'managed-services.md'
+export const MANAGED = 'real-code/managed-services.md'
 
 /** Their receivers check no token. */
 const IDEMPOTENCY = '(mails and payments need an idempotency key)'
@@ -25,12 +25,12 @@ const OF_KEEPALIVE =
   'two jobs can run at once if the holder is cut off for more than 10 s, or for 4 s if all three probes fall into them'
 
 export const REPAIRS = {
-  tokens: { text: GIVE_TOKENS, brief: 'fencing tokens', kind: 'tokens', page: 'fencing.md' },
+  tokens: { text: GIVE_TOKENS, brief: 'fencing tokens', kind: 'tokens', page: 'guides/fencing.md' },
   ownConnection: {
     text: `write on the connection that has the lock; for data elsewhere, ${GIVE_TOKENS}`,
     brief: 'fencing tokens',
     kind: 'own-connection',
-    page: 'fencing.md',
+    page: 'guides/fencing.md',
   },
   renew: { text: 'renew the lease until the work is done', brief: 'renew the lease' },
   shorterLease: {
@@ -99,7 +99,7 @@ export const REPAIRS = {
     text: 'let PostgreSQL find dead connections within 10 s (tcp_keepalives_idle=4, tcp_keepalives_interval=2, tcp_keepalives_count=3)',
     brief: 'tcp_keepalives_idle=4, _interval=2, _count=3',
     price: OF_KEEPALIVE,
-    page: 'postgres.md',
+    page: 'real-code/postgres.md',
   },
   poolerKeepalive: {
     text: 'let the pooler find dead clients within 10 s, because PostgreSQL sees only the pooler (in PgBouncer: tcp_keepidle=4, tcp_keepintvl=2, tcp_keepcnt=3)',
@@ -109,13 +109,13 @@ export const REPAIRS = {
   clientKeepalive: {
     text: `let the client find dead connections (in pg: keepAlive: true, keepAliveInitialDelayMillis: 10_000); or ${QUERY_TIMEOUT}`,
     brief: 'keepAlive in the client',
-    page: 'postgres.md',
+    page: 'real-code/postgres.md',
   },
   queryTimeout: { text: QUERY_TIMEOUT, brief: 'query_timeout, and close' },
   destroyConnection: {
     text: 'a cancelled unlock is rare, but its connection keeps the lock; destroy the connection after a failed unlock (in pg: client.release(true))',
     brief: 'destroy its connection',
-    page: 'postgres.md',
+    page: 'real-code/postgres.md',
   },
   avoidPooler: {
     text: `${HINTS.avoidPooler}; if you have no pooler, state --service pooler=none`,
@@ -175,22 +175,22 @@ export const UNTESTED = {
   idempotentWork: {
     text: 'make the work idempotent: store its due time with its result, under a unique key; send it with mails and payments as their idempotency key',
     brief: 'idempotent work',
-    page: 'schedulers.md',
+    page: 'real-code/schedulers.md',
   },
   catchUp: {
     text: 'let each run catch up: do the work of all due times that have no result',
     brief: 'catch up in the next run',
-    page: 'schedulers.md',
+    page: 'real-code/schedulers.md',
   },
   lockInTask: {
     text: 'this lock only chooses one client for each due time, and does not keep their tasks apart; take a second lock inside the task, and hold it until the task ends',
     brief: 'a lock inside the task',
-    page: 'schedulers.md',
+    page: 'real-code/schedulers.md',
   },
   spareCapacity: {
     text: 'leave room for more jobs than permits, or let the resource enforce the limit itself',
     brief: 'spare capacity',
-    page: 'semaphores.md',
+    page: 'real-code/semaphores.md',
   },
   consensus: {
     text: 'keep the lock on servers that replicate it before they answer, such as etcd or ZooKeeper',

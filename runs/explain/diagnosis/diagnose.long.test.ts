@@ -153,7 +153,7 @@ describe('the repair', () => {
   it('for a pause is tried with tokens, also if the lock gives none', () => {
     expect(answerOf(original, 'gc-pause')?.repair()).toMatchObject({
       brief: 'fencing tokens',
-      page: 'fencing.md',
+      page: 'guides/fencing.md',
     })
     expect(answerOf(original, 'gc-pause')?.repair().triedIn).toBeGreaterThan(2)
   })

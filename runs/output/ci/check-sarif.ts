@@ -53,7 +53,7 @@ export const checkSarif = async (result: CheckResult, failures: CheckFailures): 
     {
       id: OWN_CODE,
       summary: 'the code of a lock runs without breaking the rules of the simulation',
-      page: 'own-lock.md#errors-in-the-code-of-a-lock',
+      page: 'guides/write-a-model.md#errors-in-the-code-of-a-lock',
     },
   ]
   for (const { id, summary, page } of rules) {

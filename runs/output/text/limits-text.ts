@@ -58,18 +58,18 @@ const NO_TOKENS = 'Mails and payments need an idempotency key'
 
 /** What the repair with tokens means, for somebody who has not read the manual. */
 const tokensText = ({ kind, options, brief, text, example }: Repair, docs: string): string => {
-  if (example !== undefined) return `${text}. ${NO_TOKENS}: ${docs}fencing.md`
+  if (example !== undefined) return `${text}. ${NO_TOKENS}: ${docs}guides/fencing.md`
   if (options !== undefined && kind === 'own-connection')
-    return `${options} moves the work into the transaction that has the lock. Data elsewhere need fencing tokens. ${NO_TOKENS}: ${docs}fencing.md`
+    return `${options} moves the work into the transaction that has the lock. Data elsewhere need fencing tokens. ${NO_TOKENS}: ${docs}guides/fencing.md`
   if (options !== undefined && brief !== CHECK_TOKENS)
-    return `This lock gives no fencing tokens. ${options} adds them, and lets the store refuse old ones. ${NO_TOKENS}: ${docs}fencing.md`
+    return `This lock gives no fencing tokens. ${options} adds them, and lets the store refuse old ones. ${NO_TOKENS}: ${docs}guides/fencing.md`
   if (options !== undefined)
-    return `The simulated data store ignored the fencing tokens of the lock. ${options} lets it refuse old ones, as yours must. ${NO_TOKENS}: ${docs}fencing.md`
+    return `The simulated data store ignored the fencing tokens of the lock. ${options} lets it refuse old ones, as yours must. ${NO_TOKENS}: ${docs}guides/fencing.md`
   const own =
     kind === 'own-connection'
       ? 'Writes on the connection that has the lock are safe, unless the database loses commits. '
       : ''
-  return `${own}A fencing token is a number that grows with each holder. Your database refuses writes with an old one. ${NO_TOKENS}: ${docs}fencing.md`
+  return `${own}A fencing token is a number that grows with each holder. Your database refuses writes with an old one. ${NO_TOKENS}: ${docs}guides/fencing.md`
 }
 
 /** What the few words of the repairs leave out. */

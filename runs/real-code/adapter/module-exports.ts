@@ -57,15 +57,15 @@ export const settingsSchema = v.strictObject({
   staysAfterRelease: v.optional(v.boolean('true or false')),
   /**
    * Set it to `true` if the work reads and writes through the PostgreSQL connection or transaction
-   * that it gets. The module then cannot export `work` or `token`. See docs/wrappers.md.
+   * that it gets. The module then cannot export `work` or `token`. See docs/real-code/wrappers.md.
    */
   worksInTransaction: v.optional(v.boolean('true or false')),
   /**
    * Set it to `true` if each simulated process must evaluate its large packages again, as with
-   * `--isolate`. See docs/surroundings.md#large-packages.
+   * `--isolate`. See docs/real-code/environment.md#large-packages.
    */
   isolate: v.optional(v.boolean('true or false')),
-  /** How many holders a semaphore admits at once, from 1 (the default) to 10. See docs/semaphores.md. */
+  /** How many holders a semaphore admits at once, from 1 (the default) to 10. See docs/real-code/semaphores.md. */
   permits: v.optional(
     v.pipe(
       v.number(PERMITS),
@@ -88,7 +88,7 @@ export const settingsSchema = v.strictObject({
   accepts: v.optional(acceptsSchema),
   /**
    * A folder or file with migrations, such as `'./prisma/migrations'`, or a list of them.
-   * PostgreSQL executes them before `tables`. See docs/migrations.md.
+   * PostgreSQL executes them before `tables`. See docs/real-code/migrations.md.
    */
   migrations: v.optional(
     v.union(
@@ -143,7 +143,7 @@ export const settingsSchema = v.strictObject({
   /**
    * The hosts of PostgreSQL that are read replicas, such as `['db-replica']` or `['localhost:5433']`.
    * They lag, and refuse writes. `[]` states that all hosts lead to the primary. See
-   * docs/postgres.md#read-replicas.
+   * docs/real-code/postgres.md#read-replicas.
    */
   readReplicas: v.optional(
     v.pipe(

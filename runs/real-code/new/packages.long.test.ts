@@ -1,4 +1,4 @@
-/** `new --real` writes a working module for each package in the list of docs/supported.md. */
+/** `new --real` writes a working module for each package in the list of docs/real-code/supported.md. */
 
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

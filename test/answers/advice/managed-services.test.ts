@@ -3,9 +3,10 @@ import { describe, expect, it } from 'vitest'
 import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
 import { checkStated } from '../../../runs/engine/plan/service-options.ts'
 
-const [, REDIS = '', POSTGRES = ''] = readFileSync('docs/managed-services.md', 'utf8').split(
-  /^## /m,
-)
+const [, REDIS = '', POSTGRES = ''] = readFileSync(
+  'docs/real-code/managed-services.md',
+  'utf8',
+).split(/^## /m)
 
 describe('the page on managed services', () => {
   it.each([

@@ -53,7 +53,10 @@ it('the correct lock has no defect and the same limitations in both forms, altho
 })
 
 it('the manual says why a rule applies to only one form, for each rule without such a lock', () => {
-  const page = readFileSync(join(import.meta.dirname, '../../../docs/examination.md'), 'utf8')
+  const page = readFileSync(
+    join(import.meta.dirname, '../../../docs/reference/systematic-search.md'),
+    'utf8',
+  )
   const [, section = ''] = /## Models and real code\n(.*?)\n## /s.exec(page) ?? []
   const others = [...RULES, dueOnce]
     .map(({ name }) => name)

@@ -1,4 +1,4 @@
-/** Every finding in a model in `docs/findings.md`: its plan shows it, and no longer does with the repair that the page names. */
+/** Every finding in a model in `docs/project/findings.md`: its plan shows it, and no longer does with the repair that the page names. */
 
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'

@@ -156,7 +156,7 @@ export const release = (client) => client.release()`,
     ]) {
       const told = mistake(await locksim(words))
       expect(told).toBe(
-        `locksim: ${path}, line 1: error while loading: not today\nsee docs/troubleshooting.md\n`,
+        `locksim: ${path}, line 1: error while loading: not today\nsee docs/real-code/troubleshooting.md\n`,
       )
     }
   })

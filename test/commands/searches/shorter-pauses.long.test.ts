@@ -1,4 +1,4 @@
-/** The limits in docs/pauses.md: `limit` gives them, and no random shorter pause breaks their locks. */
+/** The limits in docs/guides/choose-a-ttl.md: `limit` gives them, and no random shorter pause breaks their locks. */
 
 import { readFileSync } from 'node:fs'
 import { describe, expect, inject, it } from 'vitest'
@@ -10,7 +10,7 @@ import { locksim } from '../../support/helpers/on-a-page.ts'
 import { breaksAt, pausedStep, stepsIn } from '../../support/helpers/pause-grid.ts'
 import { randomRuns } from '../../support/runner/search/random-runs.ts'
 
-const [, table = ''] = readFileSync('docs/pauses.md', 'utf8').split('<!-- limits -->')
+const [, table = ''] = readFileSync('docs/guides/choose-a-ttl.md', 'utf8').split('<!-- limits -->')
 const ROWS = [...table.matchAll(/^\| `([^`…]+)` +\| +([^|]+) \|/gm)].map(
   ([, line = '', cell = '']) => [line, cell],
 )

@@ -9,7 +9,7 @@ export interface Outcome {
   readonly facts: readonly FactEvent[]
 }
 
-/** One finding of `docs/findings.md`. */
+/** One finding of `docs/project/findings.md`. */
 export interface Finding {
   /** The package in `node_modules`, or the module in `test/packages` if the repair is a setting. */
   readonly in: string

@@ -66,7 +66,7 @@ const locksim = async (line: string): Promise<{ code: number; out: string }> => 
     /\.(jsonl?|ts|html)$/.test(word) ? placeOf(word) : word,
   )
   if (words[0] === 'new') words.push('--dir', folder)
-  // Readers of docs/adding-a-lock.md have registered the lock that the command names.
+  // Readers of docs/project/adding-a-lock.md have registered the lock that the command names.
   const added: AnyAlgorithm[] = line.includes(redisCounted.name) ? [redisCounted] : []
   const registry = algorithms as AnyAlgorithm[]
   registry.push(...added)
@@ -310,7 +310,7 @@ describe('the pages that messages name', () => {
     ])
     expect(named.length).toBeGreaterThan(3)
     const targets = named.map(([, target = '']) => target)
-    expect(targets.filter((target) => isBroken('docs/tutorial.md', target))).toEqual([])
+    expect(targets.filter((target) => isBroken('docs/README.md', target))).toEqual([])
   })
 })
 

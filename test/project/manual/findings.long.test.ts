@@ -1,4 +1,4 @@
-/** Every finding in `docs/findings.md`: its plan shows it in the published package, and no longer after a repair. */
+/** Every finding in `docs/project/findings.md`: its plan shows it in the published package, and no longer after a repair. */
 
 import { rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'

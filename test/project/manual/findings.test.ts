@@ -1,4 +1,4 @@
-/** `docs/findings.md` has only findings that are tested, and the README counts them. */
+/** `docs/project/findings.md` has only findings that are tested, and the README counts them. */
 
 import { expect, it } from 'vitest'
 import { findingsOnPage, unwrappedPage } from '../../support/helpers/findings-page.ts'

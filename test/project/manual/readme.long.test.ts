@@ -1,4 +1,4 @@
-/** Follows the README in a separate project with the packed product, and asks the questions of docs/real-code.md there. */
+/** Follows the README in a separate project with the packed product, and asks the questions of docs/real-code/setup.md there. */
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -12,9 +12,9 @@ import { belowVerdicts } from '../../support/helpers/report-parts.ts'
 
 const read = (...path: readonly string[]): string => readFileSync(join(...path), 'utf8')
 
-/** The commands of docs/real-code.md by their questions, for the file of the README. */
+/** The commands of docs/real-code/setup.md by their questions, for the file of the README. */
 const COMMANDS = new Map(
-  blocksOf(read(import.meta.dirname, '../../../docs/real-code.md'))
+  blocksOf(read(import.meta.dirname, '../../../docs/real-code/setup.md'))
     .filter(({ marks }) => marks.has('questions'))
     .flatMap(({ text }) => text.replaceAll('my-lock', 'lock').trimEnd().split('\n'))
     .map((line) => line.split(/\s+# /).toReversed() as [string, string]),

@@ -1,4 +1,4 @@
-/** docs/supported.md names the versions that the tests install. */
+/** docs/real-code/supported.md names the versions that the tests install. */
 
 import { describe, expect, it } from 'vitest'
 import {

@@ -1,4 +1,4 @@
-/** Each message in docs/troubleshooting.md occurs, and the module starts after the advice of the page. */
+/** Each message in docs/real-code/troubleshooting.md occurs, and the module starts after the advice of the page. */
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,7 +11,10 @@ import { keyLock, realModule } from '../../support/helpers/real-module.ts'
 /** The first one is given to locksim. */
 type Files = Readonly<Record<string, string>>
 
-const page = readFileSync(join(import.meta.dirname, '../../../docs/troubleshooting.md'), 'utf8')
+const page = readFileSync(
+  join(import.meta.dirname, '../../../docs/real-code/troubleshooting.md'),
+  'utf8',
+)
 
 const REDIS = "import { Redis } from 'ioredis'\nconst redis = new Redis('redis://redis')"
 const settings = (text: string) => `export const locksim = { ${text} }`
@@ -238,7 +241,7 @@ describe('the page for a module that does not start', () => {
       'a.sim.ts': 'export const acquire = () => true',
       'sum.ts': 'export const sum = () => 1',
     })
-    const pointer = /\nsee \S*docs\/troubleshooting\.md\n$/
+    const pointer = /\nsee \S*docs\/real-code\/troubleshooting\.md\n$/
     expect((await locksim('run ./a.sim.ts')).err).toMatch(pointer)
     expect((await locksim('new --real ./sum.ts')).out).toMatch(pointer)
     expect((await locksim('run ./b.sim.ts')).err).toMatch(/no such file\n$/)

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, it } from 'vitest'
 import { expectToWork, readersProject, sectionsOf } from '../../support/helpers/follow-page.ts'
 import type { OutsideProject } from '../../support/helpers/outside-project.ts'
 
-const TUTORIAL = 'docs/tutorial.md'
+const TUTORIAL = 'docs/start/test-your-code.md'
 
 describe('the tutorial', () => {
   let project: OutsideProject

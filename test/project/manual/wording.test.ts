@@ -1,4 +1,4 @@
-/** One word for one thing, in what the program prints and in the pages that are written by hand. */
+/** One word for one thing, in what the program prints and in the manual. */
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -63,9 +63,8 @@ describe('retired terms', () => {
     expect(sources.flatMap((path) => retiredInStrings(read(path), path))).toEqual([])
   })
 
-  it('are in no page that is written by hand', () => {
-    const byHand = pages(ROOT).filter((path) => !path.startsWith('docs/reference/'))
+  it('are in no page', () => {
     const withoutPaths = (page: string): string => page.replace(/[\w/-]+\.ts\b/g, '')
-    expect(byHand.flatMap((path) => retiredIn(withoutPaths(read(path)), path))).toEqual([])
+    expect(pages(ROOT).flatMap((path) => retiredIn(withoutPaths(read(path)), path))).toEqual([])
   })
 })

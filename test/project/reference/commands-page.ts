@@ -59,6 +59,6 @@ export const commandsPage = (): string =>
     `${contents(loaded)}
 
 Every command also takes \`--help\` and \`--no-color\`, and \`--version\` alone prints the version.
-All commands use the same [exit codes](../json.md#exit-codes).`,
+All commands use the same [exit codes](json.md#exit-codes).`,
     loaded.map(commandSection),
   )

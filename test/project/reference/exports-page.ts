@@ -94,7 +94,7 @@ const vitestSection = (): string => {
   const file = sourceAt('runs/api/vitest/index.ts')
   return [
     '## locksim/vitest',
-    '[Matchers](../library.md#test-a-lock-with-vitest) for `expect`:',
+    '[Matchers](../guides/library.md#test-a-lock-with-vitest) for `expect`:',
     membersOf(file, 'LockMatchers'),
     'The options of `toHold` and `toBeNoWorseThan` (type `HoldOptions`):',
     membersOf(file, 'HoldOptions'),
@@ -113,7 +113,7 @@ const coreSection = (library: ReadonlyMap<string, string>): string => {
   const shared = all.filter(isShared).map(([name]) => code(name))
   return [
     '## locksim/core',
-    `The simulator [for browsers](../library.md#in-a-browser). It has these names from the lists above: ${shared.join(', ')}.`,
+    `The simulator [for browsers](../guides/library.md#in-a-browser). It has these names from the lists above: ${shared.join(', ')}.`,
     'It also has names for a page that shows a run:',
     rows(all.filter((each) => !isShared(each))),
   ].join('\n\n')
@@ -127,7 +127,7 @@ export const exportsPage = (): string => {
   return page(
     'Exports of the package',
     `All names that a program can import. The lists up to the errors are those of \`locksim\`. An editor also shows parameters, fields and
-exceptions. [How to use the library](../library.md).`,
+exceptions. [How to use the library](../guides/library.md).`,
     [
       ...groups.map(([title, names]) => {
         const entries = names.map((name) => {

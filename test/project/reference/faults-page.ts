@@ -44,7 +44,7 @@ const expectedText = (shape: Shape): string => {
 
 const COMMON: Readonly<Record<string, string>> = {
   kind: 'the kind of the fault',
-  at: '[When it begins](../plans.md#moments)',
+  at: '[When it begins](../guides/plans.md#moments)',
   node: 'the affected node',
 }
 
@@ -132,7 +132,7 @@ export const faultsPage = (): string =>
     'Faults',
     `${contents(FAULT_KINDS.map((name) => ({ name })))}
 
-Faults are part of a [plan](../plans.md), under \`faults\`. Nodes are \`client-1\`, \`client-2\` …, the servers of the lock
+Faults are part of a [plan](../guides/plans.md), under \`faults\`. Nodes are \`client-1\`, \`client-2\` …, the servers of the lock
 (\`redis-1\` …; a lone server has no number), \`store\`, and the background processes of the lock, such as \`sweeper\` of
 \`db-insert-sweeper\`. Random plans may have each fault unless its section says otherwise.`,
     FAULT_KINDS.map(faultSection),

@@ -15,7 +15,7 @@ writeFileSync(
   path,
   `interface Base { /** Its name. */ name: string; /** @internal */ cache: object }
   interface Lock extends Base { /** Frees it. */ release(held: object): void }
-  const early = object({ /** See docs/ci.md#records. */ env: string() })
+  const early = object({ /** See docs/guides/ci.md#records. */ env: string() })
   const settings = object({ ...early.entries, /** The key. */ key: string() })
   const LIMITS = [/** A pause. */ 'late', 'stuck']`,
 )
@@ -29,7 +29,7 @@ describe('a list of fields', () => {
 
   it('has the spread fields of a schema, with links to the pages that they name', () => {
     expect(listOf('settings')).toBe(
-      '- `env`: See [ci.md#records](../ci.md#records).\n- `key`: The key.',
+      '- `env`: See [ci.md#records](../guides/ci.md#records).\n- `key`: The key.',
     )
   })
 

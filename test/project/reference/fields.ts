@@ -56,7 +56,7 @@ export const fieldNamed = (owner: Declaration, name: string): Declaration | unde
   return syntax && { name, file: owner.file, syntax }
 }
 
-/** Turns each path such as `docs/fencing.md` into a link from docs/reference. */
+/** Turns each path such as `docs/guides/fencing.md` into a link from docs/reference. */
 export const withLinks = (text: string): string =>
   text.replaceAll(
     /\bdocs\/[\w/-]+\.md(?:#[\w-]+)?/g,

@@ -58,7 +58,7 @@ const protocolSections = (): readonly string[] => {
 export const modelPage = (): string =>
   page(
     'Fields of a model',
-    `The guides show how to write [a model of a lock](../own-lock.md) and [a service](../own-service.md).
+    `The guides show how to write [a model of a lock](../guides/write-a-model.md) and [a service](../guides/own-service.md).
 Below, \`*\` marks a generator function, and \`parameters\` has the values of the lock's parameters.`,
     [
       '## Lock',
@@ -76,7 +76,7 @@ Below, \`*\` marks a generator function, and \`parameters\` has the values of th
       '### The client',
       calls(fieldsIn(LOCK, 'Client'), 'me.'),
       '## Peers',
-      'A lock [without servers](../peers.md) is defined with `definePeers({ … })`. It needs a `name`, and may have the `summary`, `sources`, `steps`, `useWhen`, `claims`, `parameters` and `accepts` of a [lock](#lock). By default it claims mutual exclusion, and freedom from deadlock and from starvation.',
+      'A lock [without servers](../guides/peers.md) is defined with `definePeers({ … })`. It needs a `name`, and may have the `summary`, `sources`, `steps`, `useWhen`, `claims`, `parameters` and `accepts` of a [lock](#lock). By default it claims mutual exclusion, and freedom from deadlock and from starvation.',
       ...byNeed(fieldsIn(PEERS, 'PeerMachine')),
       '### The second argument of a handler',
       calls(fieldsIn(PEERS, 'Peer'), 'peer.'),

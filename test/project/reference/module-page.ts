@@ -40,7 +40,7 @@ export const modulePage = (): string => {
     .filter(({ name }) => !required.includes(name))
   return page(
     'The module of real code',
-    `A module such as \`my-lock.sim.ts\` connects [your code](../real-code.md) to the simulation.
+    `A module such as \`my-lock.sim.ts\` connects [your code](../real-code/setup.md) to the simulation.
 \`new --real\` writes it for a lock, and \`new --job\` for an operation.`,
     [
       '## Exports',

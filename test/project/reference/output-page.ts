@@ -100,7 +100,7 @@ clock of the node differs. Infinite numbers are written as null.`,
     ].join('\n\n'),
     `## Facts
 
-The events that checkers see, and that the [moment](../plans.md#moments) of a fault can name. \`node\` is the client, the server whose data
+The events that checkers see, and that the [moment](../guides/plans.md#moments) of a fault can name. \`node\` is the client, the server whose data
 changed, the store, or the node that a fault affects.
 
 ${eventsOf(true)}`,
@@ -116,7 +116,7 @@ ${eventsOf(false)}`,
 export const outputPage = (): string =>
   page(
     'Fields of the JSON output',
-    `[JSON output](../json.md) explains which command writes what. Each value begins with its \`format\`.
+    `[JSON output](json.md) explains which command writes what. Each value begins with its \`format\`.
 \`[]\` stands for each item of a list, and \`*\` for each name in an
 object.`,
     [

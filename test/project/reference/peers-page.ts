@@ -45,7 +45,7 @@ const HEAD = [
 export const peersPage = (): string =>
   page(
     'The classic algorithms',
-    'These algorithms have no servers: their nodes send messages to each other. [The guide](../peers.md) shows how to write one.',
+    'These algorithms have no servers: their nodes send messages to each other. [The guide](../guides/peers.md) shows how to write one.',
     [
       table(HEAD, algorithms.filter(isPeers).map(rowOf)),
       '## Messages',

@@ -36,7 +36,7 @@ export const planPage = (): string => {
   const properties = Object.fromEntries(fields.filter((field) => !isGroup(field)))
   return page(
     'Fields of a plan',
-    `A [plan](../plans.md) is a JSON document that determines one run; editors can use its [JSON schema](../schemas/plan.schema.json).
+    `A [plan](../guides/plans.md) is a JSON document that determines one run; editors can use its [JSON schema](../schemas/plan.schema.json).
 All times are in ms. \`[]\` stands for each item of a list, and \`*\` for each name in an object.`,
     [
       list(itemsOf({ ...plan, properties })),

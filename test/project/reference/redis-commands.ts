@@ -34,7 +34,7 @@ export const redisCommandsSection = (): string => {
   const ofClients = [...DIRECT.keys(), ...OWN, ...Object.keys(SESSION_COMMANDS)]
   return [
     '## Commands of real code',
-    `[Real code](../../redis.md) and its Lua scripts can send these commands, also with newer options such as \`IFEQ\`, \`IFNE\`, \`IFDEQ\` and
+    `[Real code](../../real-code/redis.md) and its Lua scripts can send these commands, also with newer options such as \`IFEQ\`, \`IFNE\`, \`IFDEQ\` and
 \`IFDNE\` of \`SET\` and \`DELEX\`. A script may begin with \`#!lua\` and flags.`,
     commandList(inScripts),
     'These run only outside of scripts:',

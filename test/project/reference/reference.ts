@@ -48,7 +48,7 @@ const scenariosPage = (): string =>
     'Scenarios',
     `${contents(scenarios)}
 
-A scenario makes a [plan](../plans.md) for a lock: its times are fractions of the lock’s own lease, so that one timeline fits all.
+A scenario makes a [plan](../guides/plans.md) for a lock: its times are fractions of the lock’s own lease, so that one timeline fits all.
 \`locksim run redlock --scenario gc-pause --save plan.json\` writes that plan to a file. The page of a [lock](locks.md) names the
 scenarios that do not apply to it.
 
@@ -93,7 +93,7 @@ const checkersPage = (): string =>
     `${contents(checkers.map(({ guarantee }) => ({ name: guarantee })))}
 
 Each guarantee has a checker, which reads only the facts of a run, never the lock, and gives one of these verdicts. The page of a
-[lock](locks.md) lists the guarantees that it documents, and [the exit code](../json.md#exit-codes) follows from their verdicts.
+[lock](locks.md) lists the guarantees that it documents, and [the exit code](json.md#exit-codes) follows from their verdicts.
 
 ${table(['verdict', 'sign', 'meaning'], VERDICTS)}`,
     checkers.map(({ guarantee, about, summary, source, kind, sees }) =>
@@ -173,9 +173,9 @@ const servicesPage = (): string =>
     'Services',
     `${contents(Object.values(services))}
 
-An option is set with [\`--service persistence=always\`](../fuzzing.md#your-servers), or in a [plan](../plans.md), under \`services\`:
+An option is set with [\`--service persistence=always\`](../guides/fuzzing.md#your-servers), or in a [plan](../guides/plans.md), under \`services\`:
 \`{ "redis": { "persistence": "always" } }\`. Most services are
-[compared with the real server](conformance.md). A lock can also bring [a service of its own](../own-service.md).`,
+[compared with the real server](conformance.md). A lock can also bring [a service of its own](../guides/own-service.md).`,
     Object.values(services).map(({ name, summary, sources, nodeName, clock, options }) => {
       const { path, text } = serviceSources(name)
       const declaration = optionsDeclaration(text, name)

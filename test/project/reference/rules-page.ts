@@ -36,14 +36,14 @@ export const rulesPage = (): string => {
 of the same kind has. In JSON, \`ending.name\` has the name of the defect or limit, and \`ending.rule\` the rule.`,
     [
       '## Rules',
-      'The same rules apply to [fixed](../examination.md) and random runs, and to real code and models. If a failure breaks several, the first one names the defect.',
+      'The same rules apply to [fixed](systematic-search.md) and random runs, and to real code and models. If a failure breaks several, the first one names the defect.',
       list(files.map(ruleItem)),
-      'An [operation](../operations.md) is judged by its invariant instead, and has these defects:',
+      'An [operation](../real-code/operations.md) is judged by its invariant instead, and has these defects:',
       fieldList(
         endingsIn('DEFECTS').filter(({ name }) => !files.some((file) => reports(file, name))),
       ),
       '## Limits',
-      'A limit does not fail [`fuzz`](../fuzzing.md) if you name it in `--accept` or in the [setting](module.md#settings) `accepts`.',
+      'A limit does not fail [`fuzz`](../guides/fuzzing.md) if you name it in `--accept` or in the [setting](module.md#settings) `accepts`.',
       fieldList(endingsIn('LIMITS')),
     ],
   )

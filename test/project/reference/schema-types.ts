@@ -51,7 +51,7 @@ const isSame = (values: readonly unknown[], others: readonly unknown[]): boolean
 
 const enumOf = (values: readonly unknown[]): string => {
   if (isSame(values, VERDICTS)) return '[verdict](checkers.md)'
-  if (isSame(values, Object.values(EXIT))) return '[exit code](../json.md#exit-codes)'
+  if (isSame(values, Object.values(EXIT))) return '[exit code](json.md#exit-codes)'
   return values.map(code).join(', ')
 }
 

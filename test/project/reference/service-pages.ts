@@ -349,7 +349,7 @@ const servicePage = (service: string, summary: string): string => {
     `What a lock can ask of ${service}`,
     `${sentence(summary)} Its servers have [options](../services.md#${service}).
 
-[Write a model](../../own-lock.md#replies) explains replies, timeouts and connections. \`sleep\`, \`spawn\` and
+[Write a model](../../guides/write-a-model.md#replies) explains replies, timeouts and connections. \`sleep\`, \`spawn\` and
 \`receive\` are [effects](../model.md#effects). Below, a parameter without a type is a string. To annotate your own functions, import the types of the clients
 from \`locksim\`; \`ServiceClients['${service}']\` is the type of \`me.services.${service}\`.`,
     [

@@ -1,4 +1,4 @@
-/** Reads `docs/findings.md`: each finding is a paragraph that begins in bold and names its plan. */
+/** Reads `docs/project/findings.md`: each finding is a paragraph that begins in bold and names its plan. */
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,7 +11,7 @@ export const unwrappedPage = (path: string): string =>
     .join('\n')
 
 /** All findings of the page. Those in models and the pitfalls of `pg` have no `packageName`. */
-export const findingsOnPage = unwrappedPage('docs/findings.md')
+export const findingsOnPage = unwrappedPage('docs/project/findings.md')
   .split(/^## /m)
   .flatMap((section) =>
     section

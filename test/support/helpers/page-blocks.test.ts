@@ -15,7 +15,7 @@ const OUTPUT = `✗ redlock: client-1 was paused for 15 s, longer than its lease
 exclusion/effect (127 plans tried)
 fix:   let the store check tokens (mails and payments need an idempotency key):
        give each holder a token, and let the store refuse old ones, see
-       docs/fencing.md
+       docs/guides/fencing.md
 more:  --full shows every event, and the evidence for each verdict of this run
 again: npx locksim run redlock
 `

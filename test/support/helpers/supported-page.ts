@@ -1,4 +1,4 @@
-/** Reads the packages that docs/supported.md names, and those that the tests install. */
+/** Reads the packages that docs/real-code/supported.md names, and those that the tests install. */
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,7 +8,7 @@ const ROOT = join(import.meta.dirname, '../../..')
 
 /** The page up to its first section, and the section "Packages". */
 export const [TABLE = '', PACKAGES = ''] = readFileSync(
-  join(ROOT, 'docs/supported.md'),
+  join(ROOT, 'docs/real-code/supported.md'),
   'utf8',
 ).split(/^## /m)
 

@@ -93,7 +93,7 @@ export const copyText = (original: string, { name, variable }: Names): string =>
     ...commentLines(' * ', sourceOf(model.file).about),
     ' *',
     ...commentLines(' * ', origin),
-    ` * How a model works: node_modules/locksim/docs/${isPeers(algorithmNamed(original)) ? 'peers' : 'own-lock'}.md`,
+    ` * How a model works: node_modules/locksim/docs/guides/${isPeers(algorithmNamed(original)) ? 'peers' : 'write-a-model'}.md`,
     ' */',
     '',
     ...importLines(parts),

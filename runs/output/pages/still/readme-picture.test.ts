@@ -10,7 +10,7 @@ import { algorithmNamed, pictureOf, planScenario, run, scenarioNamed } from '../
 import { Still } from './still.tsx'
 
 const ROOT = join(import.meta.dirname, '../../../..')
-const FILE = join(ROOT, 'docs/redlock-gc-pause.svg')
+const FILE = join(ROOT, 'docs/pictures/redlock-gc-pause.svg')
 /** A README on GitHub is 830 pixels wide: it shows the picture a little smaller. */
 const WIDTH = 870
 /** What the picture shows without words. */

@@ -4,7 +4,7 @@ import type { ModuleForm } from '../real-lock.ts'
 import { leaderClient } from './leader-client.ts'
 import { withMeasuredLease } from './lock-form.ts'
 
-/** A leader election, in which each process is a candidate. See docs/wrappers.md. */
+/** A leader election, in which each process is a candidate. See docs/real-code/wrappers.md. */
 export const leaderForm: ModuleForm = {
   synopsis: ['a leader', 'campaign(name, elected, deposed), resign(handle)'],
   needed: [

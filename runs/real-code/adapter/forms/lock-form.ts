@@ -111,7 +111,7 @@ export const withMeasuredLease = (lock: RealLock, declared: Declared): RealLock 
   return leaseMs === undefined ? lock : { ...lock, leaseMs, isLeaseMeasured: true }
 }
 
-/** A lock that the application acquires and releases. See docs/real-code.md. */
+/** A lock that the application acquires and releases. See docs/real-code/setup.md. */
 export const lockForm: ModuleForm = {
   synopsis: ['a lock', 'acquire(name), release(held)'],
   needed: [

@@ -6,7 +6,7 @@ import type { ModuleForm } from '../real-lock.ts'
 
 /**
  * Application code that is judged by its own data. A module that also has the functions of another
- * form is tested in that form. See docs/operations.md.
+ * form is tested in that form. See docs/real-code/operations.md.
  */
 export const operationForm: ModuleForm = {
   synopsis: ['an operation', 'job(n), invariant(jobs), and optionally setup()'],

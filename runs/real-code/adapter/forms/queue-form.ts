@@ -127,7 +127,7 @@ const withWorkers = (lock: RealLock): RealLock => {
 
 /**
  * A job queue. The exports `work`, `token` and `validUntil` get the queue job. A module that also
- * exports `acquire` is tested as a lock. See docs/job-queues.md.
+ * exports `acquire` is tested as a lock. See docs/real-code/job-queues.md.
  */
 export const queueForm: ModuleForm = {
   synopsis: ['a job queue', 'register(handler), add(name)'],

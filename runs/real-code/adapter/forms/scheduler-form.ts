@@ -20,7 +20,7 @@ const PER_DUE_TIME = 'It is taken for one due time, and stays after the work.'
 
 /**
  * A lock or a wrapper that also exports `due`. It needs no `release`, because it may leave its key
- * until that expires. See docs/schedulers.md.
+ * until that expires. See docs/real-code/schedulers.md.
  */
 export const schedulerForm = (ofLock: ModuleForm): ModuleForm => ({
   ...ofLock,

@@ -27,7 +27,7 @@ const passesSignal = (lock: RealLock): boolean => {
 
 /**
  * A function that calls the work under the lock. The exports `token` and `validUntil` get the first
- * argument of that call, and the export `work` gets all of them. See docs/wrappers.md.
+ * argument of that call, and the export `work` gets all of them. See docs/real-code/wrappers.md.
  */
 export const wrapperForm: ModuleForm = {
   ...lockForm,

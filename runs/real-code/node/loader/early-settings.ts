@@ -27,7 +27,7 @@ export const earlySchema = v.object({
   ),
   /**
    * The files and packages to replace, named as the module would import them. Each value is
-   * `'stub'`, or a function that returns the exports. See docs/surroundings.md.
+   * `'stub'`, or a function that returns the exports. See docs/real-code/environment.md.
    */
   mocks: recordOf(
     v.custom<Mock>(

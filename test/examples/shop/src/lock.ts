@@ -1,4 +1,4 @@
-/** The lock of the tutorial's shop. It has a defect, which docs/tutorial.md finds and repairs. */
+/** The lock of the tutorial's shop. It has a defect, which docs/start/test-your-code.md finds and repairs. */
 
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'

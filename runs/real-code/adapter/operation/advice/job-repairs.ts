@@ -2,7 +2,7 @@
 
 import type { Repair } from '../../../../engine/endings/endings.ts'
 
-const FENCING = 'fencing.md'
+const FENCING = 'guides/fencing.md'
 
 const tested = (brief: string, text: string, page?: string): Repair => ({
   brief,
