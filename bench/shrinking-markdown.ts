@@ -64,7 +64,7 @@ export const shrinkingMarkdown = (cases: readonly ShrunkCase[]): string => {
     'shrunk while they still violated it. Sizes are medians, before → after; so are tries (plans that were run) and times. A plan counts as',
     '1-minimal if every plan that is one step weaker was run again with all checkers, and none violated the guarantee. Times are ms',
     'of CPU time, summed over all threads, on the machine that wrote the page. The steps are described in',
-    '[shrinking](../guides/fuzzing.md#shrink-a-plan).',
+    '[shrinking](../guides/counterexamples.md#shrink-it).',
     '',
     `| ${HEAD.join(' | ')} |`,
     `|${HEAD.map((_name, index) => (index === 0 ? '---' : '--:')).join('|')}|`,

@@ -21,7 +21,8 @@ export type EtcdOptions = {
   readonly electionTimeoutMs: number
   /**
    * Whether a member that has lost its data exits if a peer knows it, as a real one does with `--initial-cluster-state new`. If no peer
-   * answers, it still starts empty.
+   * answers, it still starts empty. locksim does not restart a member that has exited, so leave this off if systemd or Kubernetes would
+   * keep trying.
    */
   readonly bootstrapCheck: boolean
 }

@@ -26,7 +26,11 @@ export type ZooKeeperOptions = {
    * too short.
    */
   readonly sequenceStart: number
-  /** Whether a client that has reached no server for 4/3 of its session timeout expires the session itself, as the Java client does since 3.9.3. */
+  /**
+   * Whether a client that has reached no server for 4/3 of its session timeout expires the session itself, as the Java client does since
+   * 3.9.3. A server without a leader counts as reached. By that time the next client usually has the lock, so a holder must still stop
+   * when it is disconnected.
+   */
   readonly clientExpiry: boolean
 }
 

@@ -194,7 +194,7 @@ const follow = async (path: string): Promise<{ problems: string[]; text: string 
 
   for (const block of blocksOf(page)) {
     const { marks, language } = block
-    // These need a separate project: see tutorial.long.test.ts and readme.long.test.ts.
+    // These need a separate project: see tutorials.long.test.ts and questions.long.test.ts.
     if (marks.has('outside') || marks.has('questions')) continue
     const [output, source, table] = ['output', 'source', 'table'].map((name) => marks.get(name))
     try {
@@ -314,15 +314,16 @@ describe('the pages that messages name', () => {
   })
 })
 
-describe('the README', () => {
-  it('leads to every page in at most two clicks', () => {
+describe('the table of contents', () => {
+  it('lists every page, except those of single locks and services, which are one click further', () => {
     const all = pages(ROOT)
     const linkedFrom = (path: string): readonly string[] =>
       linksOf(textOf(path))
         .map((target) => posix.join(dirname(path), target.replace(/#.*/, '')))
         .filter((target) => all.includes(target))
-    const first = linkedFrom('README.md')
-    const reached = new Set(['README.md', ...first, ...first.flatMap(linkedFrom)])
+    const listed = linkedFrom('docs/README.md')
+    const further = listed.flatMap(linkedFrom).filter((path) => /\/(locks|services)\//.test(path))
+    const reached = new Set(['README.md', 'docs/README.md', ...listed, ...further])
     expect(all.filter((path) => !reached.has(path))).toEqual([])
   })
 })

@@ -6,7 +6,7 @@ import { expect } from 'vitest'
 import { blocksOf } from './markdown.ts'
 import type { Block } from './markdown.ts'
 import { outsideProject } from './outside-project.ts'
-import type { Ended, OutsideProject } from './outside-project.ts'
+import type { OutsideProject } from './outside-project.ts'
 import { commandsOf, edit, excerpt, withTexts } from './page-blocks.ts'
 
 const ROOT = join(import.meta.dirname, '../../..')
@@ -16,8 +16,15 @@ const textOf = (page: string): string => readFileSync(join(ROOT, page), 'utf8')
 
 const headingsIn = (text: string): readonly string[] => text.match(/(?<=^## ).*/gm) ?? []
 
-/** The headings of the sections of a page. */
-export const sectionsOf = (page: string): readonly string[] => headingsIn(textOf(page))
+/** The blocks marked `outside`, each with the heading of its section. */
+const outsideBlocks = (text: string) =>
+  blocksOf(text)
+    .filter(({ marks }) => marks.has('outside'))
+    .map((block) => ({ block, heading: headingsIn(text.slice(0, block.start)).at(-1) ?? '' }))
+
+/** The headings of those sections of a page that have such blocks. */
+export const sectionsOf = (page: string): ReadonlySet<string> =>
+  new Set(outsideBlocks(textOf(page)).map(({ heading }) => heading))
 
 /** A Git repository in which locksim and these packages are installed. */
 export const readersProject = (packages: readonly string[]): OutsideProject => {
@@ -31,14 +38,13 @@ export const readersProject = (packages: readonly string[]): OutsideProject => {
   return project
 }
 
-/** Runs the commands of a block, adds their results to `ended`, and returns the output of the last one. */
-const runCommands = (project: OutsideProject, block: Block, ended: Map<string, Ended>): string => {
+/** Runs the commands of a block, and returns the output of the last one. */
+const runCommands = (project: OutsideProject, block: Block): string => {
   let output = ''
   for (const { command, code } of commandsOf(block)) {
     // Tests have no network, so the packages must be there already.
     const { status, out, err } = project.shell(command.replace(/^npm install /, 'npm explain '))
     expect({ command, status }, `${out}${err}`).toEqual({ command, status: code })
-    ended.set(command, { status, out, err })
     output = out
   }
   return output
@@ -46,27 +52,16 @@ const runCommands = (project: OutsideProject, block: Block, ended: Map<string, E
 
 const linesOf = (code: string): readonly string[] => code.match(/\S.*/g) ?? []
 
-/**
- * Follows one section of a page, and returns the result of each command. Besides `output`, `edit` and `file`, a block may have the
- * mark `quote`: its lines are in that file.
- */
-export const expectToWork = (
-  project: OutsideProject,
-  page: string,
-  heading: string,
-): ReadonlyMap<string, Ended> => {
+/** Follows one section of a page. Besides `output`, `edit` and `file`, a block may have the mark `quote`: its lines are in that file. */
+export const expectToWork = (project: OutsideProject, page: string, heading: string): void => {
   const text = textOf(page)
-  const blocks = blocksOf(text).filter(
-    ({ marks, start }) =>
-      marks.has('outside') && headingsIn(text.slice(0, start)).at(-1) === heading,
-  )
+  const blocks = outsideBlocks(text).flatMap((one) => (one.heading === heading ? one.block : []))
   expect(blocks).not.toEqual([])
-  const ended = new Map<string, Ended>()
   const excerpts = new Map<Block, string>()
   let output = ''
   for (const block of blocks) {
     const [mark, value = ''] = [...block.marks].at(-1) ?? []
-    if (block.language === 'sh') output = runCommands(project, block, ended)
+    if (block.language === 'sh') output = runCommands(project, block)
     else if (mark === 'output') excerpts.set(block, excerpt(output, value))
     else if (mark === 'edit') edit(join(project.folder, value), block.text)
     else if (mark === 'file') project.write(value, block.text)
@@ -78,5 +73,4 @@ export const expectToWork = (
   const current = withTexts(text, excerpts)
   if (UPDATE) writeFileSync(join(ROOT, page), current)
   expect(textOf(page)).toBe(current)
-  return ended
 }

@@ -1,18 +1,18 @@
-/** Follows the README in a separate project with the packed product, and asks the questions of docs/real-code/setup.md there. */
+/** Asks the questions of docs/real-code/setup.md about the lock of the shop, in a separate project with the packed product. */
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { unwrapped } from '../../answers/answer-of.ts'
-import { expectToWork, readersProject } from '../../support/helpers/follow-page.ts'
+import { readersProject } from '../../support/helpers/follow-page.ts'
 import { blocksOf } from '../../support/helpers/markdown.ts'
 import { beyondScreen } from '../../support/helpers/on-a-page.ts'
-import type { Ended, OutsideProject } from '../../support/helpers/outside-project.ts'
+import type { OutsideProject } from '../../support/helpers/outside-project.ts'
 import { belowVerdicts } from '../../support/helpers/report-parts.ts'
 
 const read = (...path: readonly string[]): string => readFileSync(join(...path), 'utf8')
 
-/** The commands of docs/real-code/setup.md by their questions, for the file of the README. */
+/** The commands of docs/real-code/setup.md by their questions, for the file `lock.ts`. */
 const COMMANDS = new Map(
   blocksOf(read(import.meta.dirname, '../../../docs/real-code/setup.md'))
     .filter(({ marks }) => marks.has('questions'))
@@ -21,25 +21,22 @@ const COMMANDS = new Map(
 )
 
 const DEFECTIVE = read(import.meta.dirname, '../../examples/shop/src/lock.ts')
+const REPAIRED = DEFECTIVE.replace('owner = this.id', 'owner = `${this.id}:${randomUUID()}`')
 const DIFF_FLAGS = '--runs 50 --faults message --workers 1'
 
-describe('somebody who has followed the README', () => {
+describe('somebody who has connected a lock with new --real', () => {
   let project: OutsideProject
-  let followed: ReadonlyMap<string, Ended>
-  let repaired: string
   beforeAll(() => {
     project = readersProject(['ioredis'])
     project.write('lock.ts', DEFECTIVE)
-    followed = expectToWork(project, 'README.md', 'Test your own lock')
-    repaired = read(project.folder, 'lock.ts')
+    expect(project.shell('npx locksim new --real ./lock.ts').status).toBe(0)
   })
   afterAll(() => project.remove())
 
-  /** The answer, which must fit on one screen. A command of the README is not run again. */
+  /** The answer, which must fit on one screen. */
   const ask = (question: string, flags = '') => {
     expect([...COMMANDS.keys()]).toContain(question)
-    const command = `${COMMANDS.get(question)} ${flags}`.trim()
-    const { status, out, err } = followed.get(command) ?? project.shell(command)
+    const { status, out, err } = project.shell(`${COMMANDS.get(question)} ${flags}`)
     expect(err).toBe('')
     // No step of a defect and no accepted failure is dropped to fit the screen.
     const mayBeLonger = /This is a defect|green check accepts/.test(unwrapped(out))
@@ -54,20 +51,21 @@ describe('somebody who has followed the README', () => {
     project.write('lock.ts', after)
   }
 
-  it('has seen what to change', () => {
+  it('sees what to change', () => {
     expect(ask('what do I change?').text).toMatch(
       / ✗ lock violates ownership: .* This is a defect\. .* fix: /,
     )
   })
 
-  it('has seen the profile of the repaired lock, and the line that accepts its limits', () => {
+  it('sees the profile of the repaired lock, and the line that accepts its limits', () => {
+    project.write('lock.ts', REPAIRED)
     const { text } = ask('is it safe?', '--runs 20')
     expect(text).toContain('lease 10 s, renewed after 2.5 s; a job of 35 s kept the lock')
     expect(text).toContain('next client gets in at once after a release, 10 s after a crash')
     expect(text).toContain("accepts: ['late', 'cut-off', 'forgets', 'failover', 'clock']")
   })
 
-  it('has recorded the lock without a warning', () => {
+  it('records the lock without a warning', () => {
     const { text } = ask('how do I keep it?')
     expect(text).toMatch(
       /^\.\/lock\.sim\.ts is recorded: .* ✓ liveness held.* A green check accepts that the lock fails when /,
@@ -86,7 +84,7 @@ describe('somebody who has followed the README', () => {
   it('has a workflow that passes, and fails when the defect is back', () => {
     const workflow = read(project.folder, '.github/workflows/locks.yml')
     const [check = 'false'] = /npx --no locksim check .*/.exec(workflow) ?? []
-    project.write('lock.ts', repaired)
+    project.write('lock.ts', REPAIRED)
     expect(project.shell(`${check} --runs 20`).status).toBe(0)
     project.write('lock.ts', DEFECTIVE)
     const line = DEFECTIVE.split('\n').findIndex((text) => text.includes('redis.set(')) + 1
@@ -97,34 +95,24 @@ describe('somebody who has followed the README', () => {
   })
 
   it('learns that the repair has helped', () => {
-    commitAndEdit(DEFECTIVE, repaired)
+    commitAndEdit(DEFECTIVE, REPAIRED)
     const { status, text } = ask('did it help?', DIFF_FLAGS)
     expect(text).toMatch(/^✓ lock is no worse than HEAD .* no longer has a defect \(a request ends/)
     expect(status).toBe(0)
   })
 
   it('learns that undoing it makes the lock worse', () => {
-    commitAndEdit(repaired, DEFECTIVE)
+    commitAndEdit(REPAIRED, DEFECTIVE)
     const { status, text } = ask('did it help?', DIFF_FLAGS)
     expect(text).toMatch(/^✗ lock is worse than HEAD: it has a defect \(a request ends/)
     expect(status).toBe(1)
   })
 
   it('gets a page to show the team', () => {
-    project.write('lock.ts', repaired)
+    project.write('lock.ts', REPAIRED)
     const { text } = ask('what do I show my team?', '--runs 20 --out found --workers 1')
     const answer = 'lock: no defect found in its code, but such locks have known limitations.'
     expect(text).toMatch(new RegExp(` ! ${answer} .* html: report/index.html `))
     expect(read(project.folder, 'report/index.html')).toContain(answer)
   })
-})
-
-it('somebody who has changed a copy of Redlock as in the README sees the defect, and can replay it', () => {
-  const project = readersProject([])
-  onTestFinished(() => project.remove())
-  const ended = expectToWork(project, 'README.md', 'Try your own variant')
-  expect(ended.get('npx locksim check counterexamples')?.out).toMatch(
-    /This is a\s+defect.*edit: +\.\/my-lock\.ts:\d+/s,
-  )
-  expect([...ended.values()].at(-1)?.out).toMatch(/^✗ my-lock violates mutual exclusion: /m)
 })
