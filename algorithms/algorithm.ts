@@ -197,7 +197,7 @@ export interface Algorithm<
   readonly reportsLoss?: boolean
   /** Whether the lock is meant to stay after the release until it expires, as a throttle does. */
   readonly staysAfterRelease?: boolean
-  /** The limits that do not fail `fuzz`, such as `['late']`. See docs/reference/rules.md#limits. */
+  /** The known limitations that do not fail `fuzz`, such as `['late']`. See docs/reference/rules.md#known-limitations. */
   readonly accepts?: readonly string[]
   /**
    * For a scheduler: when its work is due, such as `{ everyMs: 60_000 }`, in every plan that does

@@ -49,7 +49,7 @@ const toleratedBy = ({ peers }: AnyAlgorithm): readonly string[] => {
   if (peers === undefined) return []
   const assumed = PEER_FAULTS.filter((fault) => peers.tolerates?.includes(fault) !== true)
   return [
-    `- [Assumes](../guides/peers.md): ${assumed.map((fault) => ASSUMPTIONS[fault].words).join('; ')}`,
+    `- [Assumes](../peers.md#assumptions): ${assumed.map((fault) => ASSUMPTIONS[fault].words).join('; ')}`,
   ]
 }
 
@@ -93,11 +93,12 @@ const lockPage = (algorithm: AnyAlgorithm): string => {
     ].join('\n'),
     parametersOf(algorithm),
     ...(row === undefined
-      ? [`Not measured yet: \`npm run table -- ${name}\`.`]
+      ? [`This lock has not been measured yet. To measure it, run \`npm run table -- ${name}\`.`]
       : [
           ...rowOfPage(algorithm),
           '## Results for each fault class',
-          `${runsOf([row])} for each class (see \`npx locksim list classes\`), and the prepared runs that have only such faults. ${EVIDENCE_LEGEND}`,
+          `A fault class is one kind of fault, injected at random moments; \`npx locksim list classes\` describes them all. Each class was tested in ${runsOf([row])}, and in the prepared runs whose faults all belong to that class.`,
+          EVIDENCE_LEGEND,
           matrixEvidence({ ...row, examples: findExamples(algorithm, rowOf(algorithm)) }),
         ]),
   ])
@@ -106,15 +107,22 @@ const lockPage = (algorithm: AnyAlgorithm): string => {
 const overview = (): string =>
   page(
     'The table of locks',
-    `Each cell says what keeps the data safe if a lock meets that fault. \`npx locksim run redlock --column late-write\` shows the run behind a cell.`,
+    `Each row of this table is a built-in lock, and each column is a fault. A cell says what keeps your data safe when that fault hits that lock.
+To see the run behind a cell, name its lock and its column: \`npx locksim run redlock --column late-write\`.`,
     [
       ...tableOfLocks(),
       '## The pages of the locks',
-      `Every lock has a page with its sources, documented guarantees, parameters and violations. Set a parameter with \`--set name=value\`, or
-under \`parameters\` in a [plan](../guides/plans.md). A run fails if a lock violates a required guarantee: one that it documents, \`exclusion/effect\`, which
-every user of a lock needs, or \`once\` if [work is due](../real-code/schedulers.md).
-For a commit protocol, each client of a plan is a coordinator and each round is a transaction.
-Its \`agreement\` is always required, and its participants are a [service](services.md#participant).`,
+      `Each lock’s name links to a page with its sources, its documented guarantees, its parameters and the violations that locksim found. Set a parameter
+with \`--set name=value\`, or under \`parameters\` in a [plan](../guides/plans.md).
+
+A run fails if the lock violates a required guarantee. These guarantees are required:
+
+- every guarantee that the lock documents;
+- \`exclusion/effect\`, because every user of a lock needs it;
+- \`once\`, if the lock guards [scheduled work](../real-code/schedulers.md);
+- \`agreement\`, if the model is a commit protocol.
+
+For a commit protocol, each client in a plan is a coordinator, and each round is a transaction. The participants are simulated as a [service](services.md#participant).`,
     ],
   )
 

@@ -52,10 +52,10 @@ export const tableOfLocks = (): readonly string[] => {
       .map(([word, meaning]) => `- **${word}**: ${meaning}`)
       .join('\n'),
     '## The columns',
-    `${TABLE_PREMISES} Jobs take half a lease unless a column says otherwise. Each cell shows the worst of its plans, and a failure that needs no fault counts in every column; see [how it is measured](../guides/compare-locks.md#how-a-cell-is-measured).`,
+    `${TABLE_PREMISES} A client works for half a lease, unless the column says otherwise. locksim makes several runs for each cell, and shows the worst result. If a lock fails without any fault, that failure counts in every column. See [how a cell is measured](../guides/compare-locks.md#how-a-cell-is-measured) for the details.`,
     columns.map(({ name, summary }) => `- ${code(name)}: ${summary}`).join('\n'),
     '## Models without a row',
-    'The questions of the table do not fit these models. Those without servers have [a table of their own](peers.md).',
+    'The following models have no row, because the table’s columns do not apply to them. The algorithms without servers are compared in [a table of their own](peers.md).',
     others.join('\n'),
   ]
 }

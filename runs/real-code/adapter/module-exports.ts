@@ -82,8 +82,8 @@ export const settingsSchema = v.strictObject({
     v.pipe(v.number(CLIENTS), v.integer(CLIENTS), v.minValue(2, CLIENTS), v.maxValue(100, CLIENTS)),
   ),
   /**
-   * The limits that do not fail `fuzz`, such as `['late', 'failover']`. A defect cannot be
-   * accepted, except `interrupted` in an operation. See docs/reference/rules.md#limits.
+   * The known limitations that do not fail `fuzz`, such as `['late', 'failover']`. A defect cannot be
+   * accepted, except `interrupted` in an operation. See docs/reference/rules.md#known-limitations.
    */
   accepts: v.optional(acceptsSchema),
   /**

@@ -58,7 +58,7 @@ export const commandsPage = (): string =>
     'Commands and options',
     `${contents(loaded)}
 
-Every command also takes \`--help\` and \`--no-color\`, and \`--version\` alone prints the version.
+Besides the options below, every command takes \`--help\` and \`--no-color\`. To print locksim’s version, pass \`--version\` without a command.
 All commands use the same [exit codes](json.md#exit-codes).`,
     loaded.map(commandSection),
   )

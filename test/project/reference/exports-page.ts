@@ -94,7 +94,7 @@ const vitestSection = (): string => {
   const file = sourceAt('runs/api/vitest/index.ts')
   return [
     '## locksim/vitest',
-    '[Matchers](../guides/library.md#test-a-lock-with-vitest) for `expect`:',
+    'Importing `locksim/vitest` adds these [matchers](../guides/library.md#test-a-lock-with-vitest) to `expect`:',
     membersOf(file, 'LockMatchers'),
     'The options of `toHold` and `toBeNoWorseThan` (type `HoldOptions`):',
     membersOf(file, 'HoldOptions'),
@@ -113,8 +113,8 @@ const coreSection = (library: ReadonlyMap<string, string>): string => {
   const shared = all.filter(isShared).map(([name]) => code(name))
   return [
     '## locksim/core',
-    `The simulator [for browsers](../guides/library.md#in-a-browser). It has these names from the lists above: ${shared.join(', ')}.`,
-    'It also has names for a page that shows a run:',
+    `\`locksim/core\` is the simulator [for browsers](../guides/library.md#in-a-browser). It exports these names from the lists above: ${shared.join(', ')}.`,
+    'It also exports these names, which help you to show a run on a web page:',
     rows(all.filter((each) => !isShared(each))),
   ].join('\n\n')
 }
@@ -126,8 +126,8 @@ export const exportsPage = (): string => {
   if (withoutGroup.length > 0) throw new Error(`in no group: ${withoutGroup.join(', ')}`)
   return page(
     'Exports of the package',
-    `All names that a program can import. The lists up to the errors are those of \`locksim\`. An editor also shows parameters, fields and
-exceptions. [How to use the library](../guides/library.md).`,
+    `This page lists every name that a program can import. The last two sections cover \`locksim/core\` and \`locksim/vitest\`, and all other names come from
+\`locksim\` itself. Your editor shows their parameters, fields and exceptions. For examples, see [the guide to the library](../guides/library.md).`,
     [
       ...groups.map(([title, names]) => {
         const entries = names.map((name) => {

@@ -68,7 +68,7 @@ const exampleOf = (kind: FaultKindName): readonly string[] => {
   const { story, plan, faults: examples } = FAULT_EXAMPLES[kind]
   const json = `[\n${examples.map((fault) => `  ${oneLine(fault)}`).join(',\n')}\n]`
   return [
-    `An example for a plan with ${code(oneLine(plan))}: ${story}`,
+    `In the following example, ${story} The rest of the plan is ${code(oneLine(plan))}.`,
     `<!-- faults: ${oneLine(plan)} -->\n${block('json', json)}`,
   ]
 }
@@ -79,7 +79,9 @@ const onRequest = (kind: FaultKindName): readonly string[] => {
   const ways = [`fuzz --faults ${kind}`, ...classes.map(({ name }) => `run --under ${name}`)]
   const field = fieldNamed(declared(sourceAt(`sim/faults/${kind}.ts`), kind), 'byNameOnly')
   const exception = field !== undefined && hasComment(field) ? ` ${about(field)}` : ''
-  return [`Random plans have this fault on request: ${ways.map(code).join(' or ')}.${exception}`]
+  return [
+    `Random plans include this fault if you ask for it with ${ways.map(code).join(' or ')}.${exception}`,
+  ]
 }
 
 /** This field of each service that has it, under the name of the service. */
@@ -93,12 +95,18 @@ const errorsOf = (refusals: Declaration): readonly string[] => {
   const errors = refusals.file.find('INJECTED_ERRORS')
   return errors === undefined
     ? [about(refusals)]
-    : [`${about(refusals)} Each \`error\` affects these:`, fieldList(fieldsOf(errors))]
+    : [
+        `${about(refusals)} The value of \`error\` decides which requests are affected:`,
+        fieldList(fieldsOf(errors)),
+      ]
 }
 
 /** The faults whose effect each service defines. */
 const BY_SERVICE: Partial<Record<FaultKindName, () => readonly string[]>> = {
-  disk: () => ['What waits depends on the service:', fieldList(ofServices('disk'))],
+  disk: () => [
+    'The service determines what has to wait for the disk:',
+    fieldList(ofServices('disk')),
+  ],
   refuse: () => ofServices('refusals').flatMap(errorsOf),
 }
 
@@ -120,7 +128,7 @@ const faultSection = (kind: FaultKindName): string => {
     sentence(summary),
     ...exampleOf(kind),
     table(['field', 'expected', 'required', 'meaning'], rows),
-    ...rules.map((rule) => `It takes ${rule}.`),
+    ...rules.map((rule) => `This fault takes ${rule}.`),
     ...(BY_SERVICE[kind]?.() ?? []),
     ...onRequest(kind),
     `Source: ${sourceLink(file)}.`,
@@ -132,8 +140,14 @@ export const faultsPage = (): string =>
     'Faults',
     `${contents(FAULT_KINDS.map((name) => ({ name })))}
 
-Faults are part of a [plan](../guides/plans.md), under \`faults\`. Nodes are \`client-1\`, \`client-2\` …, the servers of the lock
-(\`redis-1\` …; a lone server has no number), \`store\`, and the background processes of the lock, such as \`sweeper\` of
-\`db-insert-sweeper\`. Random plans may have each fault unless its section says otherwise.`,
+A [plan](../guides/plans.md), the JSON document that determines a run, lists its faults under \`faults\`. This page describes each kind of fault.
+The random plans that locksim generates may include any of them, unless the fault’s section says otherwise.
+
+A fault refers to nodes by these names:
+
+- The clients are \`client-1\`, \`client-2\` and so on.
+- The lock’s servers are \`redis-1\`, \`redis-2\` and so on. If there is only one server, its name has no number.
+- The data that the lock protects is on the node \`store\`.
+- A lock’s background processes have their own names, such as \`sweeper\` in \`db-insert-sweeper\`.`,
     FAULT_KINDS.map(faultSection),
   )

@@ -48,7 +48,7 @@ const protocolSections = (): readonly string[] => {
   return [
     '## Commit protocol',
     `${about(protocol)} The participants have [options](services.md#participant).`,
-    `\`defineProtocol({ … })\` shares these fields with a [lock](#lock): ${shared.map(code).join(', ')}. It also requires:`,
+    `\`defineProtocol({ … })\` shares these fields with a [lock](#lock): ${shared.map(code).join(', ')}. It also requires these fields:`,
     fieldList(fieldsOf(protocol).slice(shared.length), asWritten),
     '### The coordinator',
     calls(fieldsIn(PROTOCOL, 'Coordinator'), 'me.'),
@@ -58,25 +58,27 @@ const protocolSections = (): readonly string[] => {
 export const modelPage = (): string =>
   page(
     'Fields of a model',
-    `The guides show how to write [a model of a lock](../guides/write-a-model.md) and [a service](../guides/own-service.md).
-Below, \`*\` marks a generator function, and \`parameters\` has the values of the lock's parameters.`,
+    `A model is a lock that is written for the simulator. This page lists the fields of a model and of a service, and the functions that they can call.
+For an introduction, read how to write [a model of a lock](../guides/write-a-model.md) or [a service](../guides/own-service.md).
+
+Below, \`*\` marks a generator function. The argument \`parameters\` contains the values of the lock's parameters.`,
     [
       '## Lock',
       'A lock is defined with `defineAlgorithm({ … })`.',
       ...byNeed(fieldsIn(LOCK, 'Algorithm')),
       written('The result of `acquire`', LOCK, 'Grant'),
-      written('The same for a read/write lock', LOCK, 'SharedGrant'),
+      written('The result of `acquire` for a read/write lock', LOCK, 'SharedGrant'),
       written('The result of `gives`', LOCK, 'Gives'),
       written('The result of `ttlParameter`', LOCK, 'TtlParameter'),
       written('The `doorway`', LOCK, 'Doorway'),
       written('A background process in `jobs`', LOCK, 'Job'),
       '## Effects',
-      'Import these functions from `locksim`. A request to a [service](services.md) is an effect, too, and returns a `Reply`.',
+      'An effect is something that a model asks the simulator to do with `yield*`, such as sleeping or reading a clock. Import the functions below from `locksim`. A request to a [service](services.md) is also an effect, and returns a `Reply`.',
       calls([...sourceAt('runs/api/library.ts').exports().values()].filter(needsYield)),
       '### The client',
       calls(fieldsIn(LOCK, 'Client'), 'me.'),
       '## Peers',
-      'A lock [without servers](../guides/peers.md) is defined with `definePeers({ … })`. It needs a `name`, and may have the `summary`, `sources`, `steps`, `useWhen`, `claims`, `parameters` and `accepts` of a [lock](#lock). By default it claims mutual exclusion, and freedom from deadlock and from starvation.',
+      'A lock [without servers](../guides/peers.md) is defined with `definePeers({ … })`. It needs a `name`. Like any other [lock](#lock), it may have `summary`, `sources`, `steps`, `useWhen`, `claims`, `parameters` and `accepts`. By default, it claims mutual exclusion, freedom from deadlock and freedom from starvation.',
       ...byNeed(fieldsIn(PEERS, 'PeerMachine')),
       '### The second argument of a handler',
       calls(fieldsIn(PEERS, 'Peer'), 'peer.'),

@@ -39,18 +39,18 @@ export const modulePage = (): string => {
     .flatMap(fieldsIn)
     .filter(({ name }) => !required.includes(name))
   return page(
-    'The module of real code',
-    `A module such as \`my-lock.sim.ts\` connects [your code](../real-code/setup.md) to the simulation.
-\`new --real\` writes it for a lock, and \`new --job\` for an operation.`,
+    'Modules for real code',
+    `A module is a small file, such as \`my-lock.sim.ts\`, that tells locksim [how to call your code](../real-code/setup.md). This page lists what a module
+can export. You can let locksim write it for you: use \`new --real\` for a lock, or \`new --job\` for an [operation](../real-code/operations.md).`,
     [
       '## Exports',
-      'A module exports all functions of one of these forms, and may add [optional exports](#optional-exports).',
+      'Choose the form below that fits your code, and export all functions of that form. You may add [optional exports](#optional-exports).',
       ...forms.map(formSection),
       '### Optional exports',
       list(optional.map(about)),
       '## Settings',
       block('ts', "export const locksim = { key: 'lock:nightly', accepts: ['late'] }"),
-      'All settings are optional. If you leave out a fact about the lock, such as its key or its lease, locksim observes it in a run without faults.',
+      'All settings are optional. If you do not state a property of the lock, such as its key or its lease, locksim finds it out by observing a run without faults.',
       fieldList(fieldsIn('settingsSchema')),
     ],
   )

@@ -18,11 +18,11 @@ const describeSections = (): readonly string[] => {
     '## describe',
     fieldList(fields.filter(({ syntax }) => syntax.type === 'Property')),
     ...fields.filter(({ syntax }) => syntax.type !== 'Property').map(about),
-    'The `costs` of a lock, with one-way latencies of 1 ms:',
+    'The `costs` of a lock are measured with a one-way latency of 1 ms, and have these fields:',
     costs('LockCosts'),
-    'The `costs` of a commit protocol:',
+    'The `costs` of a commit protocol have these fields:',
     costs('CommitCosts'),
-    'For a word that is no lock, the format is `locksim-word/1`, with the `word` and a list of its `meanings`:',
+    'If you ask `describe` about a term instead of a lock, the format is `locksim-word/1`. The output has the `word` and a list of its `meanings`, each with these fields:',
     fieldList(fieldsIn('output/text/term-text.ts', 'Term')),
   ]
 }
@@ -44,7 +44,7 @@ export const otherOutputSections = (): readonly string[] => [
   '## new',
   fieldList(fieldsIn('output/json/new-json.ts', 'NewJson')),
   '## Measures',
-  'The `measures` of a verdict depend on its guarantee, and those that do not apply to a run are left out. These help to compare locks:',
+  'The `measures` of a verdict depend on its guarantee, and those that do not apply to a run are left out. The following measures are useful for comparing locks:',
   list(measureItems()),
   '## Record files',
   '`check --update` writes one file per lock, in the format `locksim-record/1`.',

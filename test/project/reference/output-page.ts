@@ -51,11 +51,11 @@ const runSection = (): string => {
   const [run = {}, notRun = {}, runs = {}] = valuesOf('run')
   return [
     '## run',
-    `Also of \`replay\` and \`show\`. ${linkTo('run')}`,
+    `The commands \`replay\` and \`show\` print the same fields. See also the ${linkTo('run')}.`,
     fieldsOf(run),
-    'For a lock that was not run:',
+    'If the lock was not run, the output has these fields instead:',
     fieldsOf(notRun),
-    'For several locks; `runs` has one of the values above for each:',
+    'If you run several locks, the output has the fields below. Its list `runs` contains one of the two values above for each lock.',
     table(
       ['field', 'type', 'meaning'],
       rowsOf(runs).filter(([field = '']) => !field.includes('[]')),
@@ -91,22 +91,22 @@ const traceSections = (): readonly string[] => {
     [
       '## Trace files',
       linkTo('trace'),
-      'The first line:',
+      'The first line of a trace file has these fields:',
       fieldsOf(header),
-      'The last line:',
+      'The last line has these fields:',
       fieldsOf(end),
-      `Each line between them is an event. It has \`atMs\` (true time, which no node can see), \`node\` and \`kind\`, and \`wallMs\` if the wall
-clock of the node differs. Infinite numbers are written as null.`,
+      `Every other line is an event with the fields \`atMs\`, \`node\` and \`kind\`. \`atMs\` is the true time, which no node can see. If the node’s wall
+clock shows a different time, the event also has \`wallMs\`. Infinite numbers are written as null.`,
     ].join('\n\n'),
     `## Facts
 
-The events that checkers see, and that the [moment](../guides/plans.md#moments) of a fault can name. \`node\` is the client, the server whose data
-changed, the store, or the node that a fault affects.
+Facts are the events that the checkers see. A plan can also use a fact as the [moment](../guides/plans.md#moments) at which a fault begins.
+Depending on the fact, \`node\` is the client, the server whose data changed, the store, or the node that a fault affects.
 
 ${eventsOf(true)}`,
     `## Traffic
 
-The other events of a trace.
+All other events of a trace, such as messages and clock readings, are called traffic.
 
 ${eventsOf(false)}`,
   ]
@@ -116,9 +116,10 @@ ${eventsOf(false)}`,
 export const outputPage = (): string =>
   page(
     'Fields of the JSON output',
-    `[JSON output](json.md) explains which command writes what. Each value begins with its \`format\`.
-\`[]\` stands for each item of a list, and \`*\` for each name in an
-object.`,
+    `This page lists the fields that each command prints with \`--json\`, and the fields of the files that locksim saves. For an overview, see
+[exit codes and JSON](json.md).
+
+Every JSON document begins with the field \`format\`. In the name of a field, \`[]\` stands for any item of a list, and \`*\` for any key of an object.`,
     [
       runSection(),
       ...['fuzz', 'limit', 'matrix', 'check', 'diff'].map(commandSection),

@@ -45,25 +45,34 @@ const HEAD = [
 export const peersPage = (): string =>
   page(
     'The classic algorithms',
-    'These algorithms have no servers: their nodes send messages to each other. [The guide](../guides/peers.md) shows how to write one.',
+    'This page compares the classic algorithms for mutual exclusion. They use no servers: the nodes that want the lock send messages to each other. To write such an algorithm yourself, follow [the guide](../guides/peers.md).',
     [
       table(HEAD, algorithms.filter(isPeers).map(rowOf)),
       '## Messages',
-      `The first columns count the messages between nodes for each entry into the critical section. They are measured under three loads: one
-node asks again and again, the nodes take turns, or all keep asking. A range goes from the lowest of the three to the highest. What a node sends to
-itself does not count, so the coordinator's own entries are free. A token that circles while no node asks makes the count unbounded.`,
+      `The first three columns show how many messages the nodes exchange for each entry into the critical section. locksim measures this under three
+loads: a single node asks repeatedly, the nodes take turns, or all nodes keep asking. If the results differ, the cell shows the lowest and the highest.
+
+Messages that a node sends to itself are not counted, so a central coordinator enters for free. The count is unbounded if a token keeps circulating
+while no node wants the lock.`,
       '## Assumptions',
-      `The other columns show the worst that the exhaustive search finds with that fault alone. Messages may be reordered any number of times. Each
-of the other faults happens once in a run: the copy of a message may arrive at any later time, and a crashed node never returns. "Tolerated"
-means that the algorithm claims to work with that fault, and that no run has contradicted it.`,
-      '`npx locksim describe lamport` prints the same for one algorithm, with the states that were searched. `fuzz` does so too, and with `--full` it shows each counterexample.',
-      '## Limits of the search',
-      `- It looks for two nodes inside, for a failed invariant or handler, and for waiting nodes of which none can enter, even if messages keep circling.
-  Starvation takes more entries than it can afford, so it is only tested in a few runs in which all nodes keep asking.
-- It tries the numbers of nodes in \`sizes\`, with up to three entries each, or two for an assumption. It ends when its budget is spent, which \`--effort\` multiplies, or when its tables
-  reach about ${MEMORY_MAX_MB} MB. Two states count as equal only if all their fields are, so a counter that keeps growing makes a size large.
-- Its path counts only if it also fails as an ordinary plan. A counterexample is a shortest one for its number of nodes and entries.
-- A timer can fire at any point in the search, but only at its time in a run. For a model with timers it can therefore find failures, but reports no coverage.
-- Random runs follow it. They have delays, pauses, partitions that deliver their messages late, and the faults that the model tolerates.`,
+      `Each of the other columns allows one kind of fault, and shows the worst failure that the exhaustive search then finds. "Tolerated" means that the
+algorithm claims to work despite that fault, and that no run has contradicted the claim.
+
+Messages may be reordered any number of times, whereas each of the other faults happens once per run. The duplicate of a message may arrive at any
+later time, and a crashed node never returns.`,
+      '`npx locksim describe lamport` prints these results for one algorithm, and says how many states were searched. `fuzz` prints them too, and `fuzz --full` adds each counterexample.',
+      '## What the search covers',
+      `- **Failures.** The search looks for two nodes in the critical section at once, for a violated invariant, and for a handler that fails. It also looks
+  for deadlock, which means that nodes are waiting and none of them can ever enter, even if messages keep circulating.
+- **Starvation** only shows after more entries than the search can afford. locksim therefore tests it separately, in a few runs in which all nodes keep asking.
+- **Sizes.** The search tries each number of nodes in the model’s \`sizes\`, and lets each node enter up to three times. When it tests a fault that
+  the algorithm does not tolerate, each node enters up to twice.
+- **Budget.** The search ends when its budget is spent, or when its tables reach about ${MEMORY_MAX_MB} MB. \`--effort\` multiplies the budget. Two states
+  count as equal only if all their fields are equal, so a counter that keeps growing creates many states.
+- **Counterexamples.** When the search finds a failing order of events, locksim repeats it as an ordinary [plan](../guides/plans.md), and reports it only
+  if that run fails too. No shorter counterexample exists for the same number of nodes and entries.
+- **Timers.** In the search, a timer can fire at any point, whereas in a run it fires only when it is due. For a model with timers, the search can
+  therefore find failures, but it does not report any size as covered.
+- **Random runs** follow the search. They add delays, pauses, partitions that deliver their messages late, and the faults that the model tolerates.`,
     ],
   )

@@ -36,8 +36,8 @@ export const planPage = (): string => {
   const properties = Object.fromEntries(fields.filter((field) => !isGroup(field)))
   return page(
     'Fields of a plan',
-    `A [plan](../guides/plans.md) is a JSON document that determines one run; editors can use its [JSON schema](../schemas/plan.schema.json).
-All times are in ms. \`[]\` stands for each item of a list, and \`*\` for each name in an object.`,
+    `A [plan](../guides/plans.md) is a JSON document that determines one run. This page lists its fields, and your editor can check them with the
+[JSON schema](../schemas/plan.schema.json). All times are in milliseconds. In the name of a field, \`[]\` stands for any item of a list, and \`*\` for any key of an object.`,
     [
       list(itemsOf({ ...plan, properties })),
       ...fields

@@ -34,13 +34,13 @@ export const redisCommandsSection = (): string => {
   const ofClients = [...DIRECT.keys(), ...OWN, ...Object.keys(SESSION_COMMANDS)]
   return [
     '## Commands of real code',
-    `[Real code](../../real-code/redis.md) and its Lua scripts can send these commands, also with newer options such as \`IFEQ\`, \`IFNE\`, \`IFDEQ\` and
-\`IFDNE\` of \`SET\` and \`DELEX\`. A script may begin with \`#!lua\` and flags.`,
+    `[Real code](../../real-code/redis.md) and its Lua scripts can send the commands below. Newer options work too, such as \`IFEQ\`, \`IFNE\`, \`IFDEQ\` and
+\`IFDNE\` for \`SET\` and \`DELEX\`. A script may begin with \`#!lua\` and flags.`,
     commandList(inScripts),
-    'These run only outside of scripts:',
+    'The following commands work only outside of scripts:',
     commandList(ofClients.filter((name) => !inScripts.includes(name))),
-    `\`CONFIG GET\` reads ${Object.keys(CONFIGURATION).map(code).join(', ')}. The settings for persistence, eviction and replicas follow \`--service\`.`,
-    'A command or option that is not supported ends the run with a message that names it. Among them are most subcommands of `CLIENT` and `CONFIG`, and:',
+    `\`CONFIG GET\` can read ${Object.keys(CONFIGURATION).map(code).join(', ')}. The settings for persistence, eviction and replicas reflect the options that you set with \`--service\`.`,
+    'If your code uses a command or option that locksim does not support, the run ends with a message that names it. Most subcommands of `CLIENT` and `CONFIG` are unsupported, and so are these uses:',
     list(unsupportedUses()),
   ].join('\n\n')
 }

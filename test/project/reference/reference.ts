@@ -48,12 +48,14 @@ const scenariosPage = (): string =>
     'Scenarios',
     `${contents(scenarios)}
 
-A scenario makes a [plan](../guides/plans.md) for a lock: its times are fractions of the lock’s own lease, so that one timeline fits all.
-\`locksim run redlock --scenario gc-pause --save plan.json\` writes that plan to a file. The page of a [lock](locks.md) names the
-scenarios that do not apply to it.
+A scenario is a prepared timeline of faults, such as a GC pause while a client holds the lock. Its times are relative to the lock’s lease, so
+the same scenario fits locks with different TTLs. If a scenario does not apply to a lock, [that lock’s page](locks.md) says why.
 
-For a lock without a lease, the times are fractions of 10 s. If such a lock belongs to a connection, it outlasts these faults, because
-the server needs hours to notice a dead connection. \`locksim run postgres-advisory --column holder-cut-off\` shows a partition of that length.`,
+When you run a scenario, locksim turns it into a [plan](../guides/plans.md), the JSON document that determines a run. To save the plan
+and edit it, run \`locksim run redlock --scenario gc-pause --save plan.json\`.
+
+If a lock has no lease, the times are relative to 10 s. A lock that is tied to a connection survives such short faults, because the server
+needs hours to notice a dead connection. To see a partition that lasts long enough, run \`locksim run postgres-advisory --column holder-cut-off\`.`,
     scenarios.map(({ name, summary, source, about }) =>
       [
         `## ${name}`,
@@ -80,7 +82,7 @@ const VERDICTS = [
   [
     '',
     unicodeGlyphs.aside,
-    'In a summary: either of these, for a guarantee that is not required for the exit code 0.',
+    'In a summary, this sign replaces the two above if the violated guarantee does not affect the exit code.',
   ],
   verdictRow('untested', unicodeGlyphs.unsure),
   verdictRow('inconclusive', unicodeGlyphs.unsure),
@@ -92,8 +94,11 @@ const checkersPage = (): string =>
     'Guarantees and verdicts',
     `${contents(checkers.map(({ guarantee }) => ({ name: guarantee })))}
 
-Each guarantee has a checker, which reads only the facts of a run, never the lock, and gives one of these verdicts. The page of a
-[lock](locks.md) lists the guarantees that it documents, and [the exit code](json.md#exit-codes) follows from their verdicts.
+A guarantee is a property that a lock may claim, such as mutual exclusion. [Each lock’s page](locks.md) lists the guarantees that the lock
+documents, and their verdicts determine [the exit code](json.md#exit-codes).
+
+Each guarantee has a checker. The checker does not know which lock ran: it only reads the [facts](output.md#facts) of the run, which are events
+such as a client getting the lock. It then gives one of these verdicts:
 
 ${table(['verdict', 'sign', 'meaning'], VERDICTS)}`,
     checkers.map(({ guarantee, about, summary, source, kind, sees }) =>
@@ -135,12 +140,12 @@ const optionsDeclaration = (text: string, service: string): string =>
   )?.[1] ?? ''
 
 const OTHER_OPTIONS: Readonly<Record<string, string>> = {
-  'store.fencing': 'what it checks; set by `store` in a plan',
-  'sql.flavour': 'the server whose locking rules it follows',
-  'sql.maxConnections': 'the maximum number of connections; more are refused',
+  'store.fencing': 'which fencing tokens the store checks; a plan sets this under `store`',
+  'sql.flavour': 'the database whose locking rules the server follows',
+  'sql.maxConnections': 'the maximum number of connections; the server refuses further ones',
   'etcd.heartbeatMs': 'how often the leader sends heartbeats',
   'etcd.electionTimeoutMs':
-    'how long a member waits for a heartbeat before it becomes a candidate; up to as much again is added at random',
+    'how long a member waits for a heartbeat before it becomes a candidate; the actual wait is random, between this time and twice this time',
   'hazelcast.sessionTtlMs': 'how long a session lives without a heartbeat',
   'hazelcast.sessionHeartbeatMs': 'how often a client sends a heartbeat',
   'hazelcast.leaderHeartbeatMs': 'how often the leader sends heartbeats',
@@ -173,9 +178,11 @@ const servicesPage = (): string =>
     'Services',
     `${contents(Object.values(services))}
 
-An option is set with [\`--service persistence=always\`](../guides/fuzzing.md#your-servers), or in a [plan](../guides/plans.md), under \`services\`:
-\`{ "redis": { "persistence": "always" } }\`. Most services are
-[compared with the real server](conformance.md). A lock can also bring [a service of its own](../guides/own-service.md).`,
+A service is a kind of server that locksim simulates, such as Redis. Most of these simulations are [compared with the real server](conformance.md).
+If your lock needs another kind of server, you can [write your own service](../guides/own-service.md).
+
+Each service has the options below. Set one on the command line with [\`--service persistence=always\`](../guides/fuzzing.md#describe-your-servers),
+or under \`services\` in a [plan](../guides/plans.md): \`{ "redis": { "persistence": "always" } }\`.`,
     Object.values(services).map(({ name, summary, sources, nodeName, clock, options }) => {
       const { path, text } = serviceSources(name)
       const declaration = optionsDeclaration(text, name)
@@ -194,7 +201,7 @@ An option is set with [\`--service persistence=always\`](../guides/fuzzing.md#yo
           `- Based on: ${sources.join('; ')}`,
           `- Source: \`${path}\``,
           ...(neededServices.some((each) => each.name === name)
-            ? [`- Client: [what a lock can ask of it](services/${name}.md)`]
+            ? [`- Client: [the requests that a model can send](services/${name}.md)`]
             : []),
         ].join('\n'),
         table(['option', 'type', 'default', 'meaning'], rows),
@@ -226,12 +233,17 @@ const sequenceLine = (sequence: Sequence): readonly string[] => {
 const sequencesPage = (): string =>
   page(
     'Published fault sequences',
-    `Sequences of faults from articles, manuals and bug reports, with the verdicts of their runs.
-\`npx locksim run --sequence A9.1\` shows the story of a row, \`--sequence A9.1/repaired\` that of the repaired lock. A test runs
-each of them with three seeds.
+    `Each row below reproduces a sequence of faults from an article, a manual or a bug report, and gives the verdicts of that run. To see the trace
+of a row, run \`npx locksim run --sequence A9.1\`. If the row names a repair, \`--sequence A9.1/repaired\` shows the run with that repair.
+locksim’s tests run every sequence with three seeds.
 
-Published failures are missing if they need what locksim does not simulate: the memory model and the interrupts of the JVM, a query planner,
-a semaphore, several locks or protected rows in one run, or a client that releases twice or repeats a write whose reply was lost.`,
+Some published failures are missing, because they need something that the models do not simulate:
+
+- the JVM’s memory model or its interrupts;
+- a query planner;
+- a semaphore;
+- several locks, or several protected rows, in one run;
+- a client that releases twice, or that repeats a write whose reply was lost.`,
     sections.map(({ section, title, sequences }) =>
       [
         `## ${section}: ${title}`,

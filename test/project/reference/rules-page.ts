@@ -1,4 +1,4 @@
-/** Generates the page about rules, defects and limits, from their registries. */
+/** Generates the page about rules, defects and known limitations, from their registries. */
 
 import { code, page, sentence } from '../../../docs/generate/markdown.ts'
 import type { SourceFile } from '../../support/helpers/declarations.ts'
@@ -31,19 +31,22 @@ const ruleItem = (file: SourceFile): string => {
 export const rulesPage = (): string => {
   const files = ruleFiles()
   return page(
-    'Rules and limits',
-    `A **defect** is a broken rule that violates a [guarantee](checkers.md) in some run. A **limit** is a failure that every correct lock
-of the same kind has. In JSON, \`ending.name\` has the name of the defect or limit, and \`ending.rule\` the rule.`,
+    'Rules and known limitations',
+    `When a run violates a [guarantee](checkers.md), locksim tells you which of two kinds of failure it has found. The failure is a **defect** if the lock
+broke one of the rules below, which every correct lock follows. It is a **known limitation** if every correct lock of the same kind fails in the same
+way. For example, any lease can expire while its holder is paused.
+
+In the JSON output, \`ending.name\` is the name of the defect or known limitation, and \`ending.rule\` is the name of the broken rule.`,
     [
       '## Rules',
-      'The same rules apply to [fixed](systematic-search.md) and random runs, and to real code and models. If a failure breaks several, the first one names the defect.',
+      'The same rules apply to [systematic runs](systematic-search.md) and to random runs, whether the lock is a model or real code. If a run breaks several rules, locksim reports the one that comes first in this list.',
       list(files.map(ruleItem)),
-      'An [operation](../real-code/operations.md) is judged by its invariant instead, and has these defects:',
+      'These rules do not apply to an [operation](../real-code/operations.md), which is a function of your application with an invariant on its data. locksim checks that invariant instead, and can report these defects:',
       fieldList(
         endingsIn('DEFECTS').filter(({ name }) => !files.some((file) => reports(file, name))),
       ),
-      '## Limits',
-      'A limit does not fail [`fuzz`](../guides/fuzzing.md) if you name it in `--accept` or in the [setting](module.md#settings) `accepts`.',
+      '## Known limitations',
+      'If you can live with a known limitation, name it in `--accept` or in the [setting](module.md#settings) `accepts`. It then does not make [`fuzz`](../guides/fuzzing.md) fail.',
       fieldList(endingsIn('LIMITS')),
     ],
   )

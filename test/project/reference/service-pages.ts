@@ -241,10 +241,11 @@ const clientSection = (service: string, client: Declaration, root: Declaration):
   const receiver = receiverOf(service, client, root)
   const members = membersOf(client)
   const about = client.file.docOf(client.syntax)?.text ?? ''
-  const named = client === root ? code(`me.services.${service}`) : 'one of them'
+  const named =
+    client === root ? code(`me.services.${service}`) : `an object of the type ${code(client.name)}`
   return [
     `## ${client.name}`,
-    `${sentence(about)} Here, \`${receiver}\` is ${named}.`,
+    `${sentence(about)} Below, \`${receiver}\` stands for ${named}.`,
     ...rowsOf(
       ['request', 'what it does', '`reply.value`'],
       receiver,
@@ -324,8 +325,8 @@ const holdersSection = (service: string): string => {
 const viewSection = (service: string, view: Declaration): string =>
   [
     '## Data of the servers',
-    `\`holders\` and \`doorway.waiting\` get a list of servers, each with its name \`node\`, with \`up\`, which is false while it is
-down, and with \`data\`. ${sentence(view.file.docOf(view.syntax)?.text ?? '')}`,
+    `\`holders\` and \`doorway.waiting\` receive a list of servers. For each server, \`node\` is its name, \`up\` is false while it is
+down, and \`data\` is described below. ${sentence(view.file.docOf(view.syntax)?.text ?? '')}`,
     holdersSection(service),
     table(
       ['data', 'what it is', 'type'],
@@ -346,12 +347,15 @@ const servicePage = (service: string, summary: string): string => {
     ({ syntax }) => !data.some((each) => each.syntax === syntax),
   )
   return page(
-    `What a lock can ask of ${service}`,
-    `${sentence(summary)} Its servers have [options](../services.md#${service}).
+    `The ${service} client for models`,
+    `${sentence(summary)} You can configure the servers with [options](../services.md#${service}).
 
-[Write a model](../../guides/write-a-model.md#replies) explains replies, timeouts and connections. \`sleep\`, \`spawn\` and
-\`receive\` are [effects](../model.md#effects). Below, a parameter without a type is a string. To annotate your own functions, import the types of the clients
-from \`locksim\`; \`ServiceClients['${service}']\` is the type of \`me.services.${service}\`.`,
+This page lists the requests that a model of a lock can send to this service. The guide to models explains
+[replies, timeouts and connections](../../guides/write-a-model.md#replies). Functions that need no service, such as \`sleep\`, \`spawn\` and \`receive\`, are listed under
+[effects](../model.md#effects).
+
+Below, a parameter without a type is a string. To annotate your own functions, import the client types from \`locksim\`. For example,
+\`ServiceClients['${service}']\` is the type of \`me.services.${service}\`.`,
     [
       ...clients.map((each) => clientSection(service, each, root)),
       ...(service === 'redis' ? [redisCommandsSection()] : []),
