@@ -28,7 +28,7 @@ jobs:
       - run: npm run build:site
       - uses: actions/upload-pages-artifact@v5
         with:
-          path: dist/bundle/site
+          path: dist/site
   publish:
     needs: build
     runs-on: ubuntu-latest

@@ -1,7 +1,8 @@
 /** Reads pages of the documentation for their tests: code blocks with their marks, links, headings. */
 
-import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
+// The web site is made with the same two functions.
+export { anchorsOf } from '../../../docs/generate/manual/headings.ts'
+export { pages } from '../../../docs/generate/manual/pages.ts'
 
 /** A fenced block. A comment above it says how to test it: `<!-- exit 1 -->`. Another mark may follow `outside`. */
 export interface Block {
@@ -15,17 +16,6 @@ export interface Block {
   /** Its line, counted from 1. */
   readonly line: number
 }
-
-/** All pages for readers, by path. */
-export const pages = (root: string): readonly string[] => [
-  'README.md',
-  'CONTRIBUTING.md',
-  'CHANGELOG.md',
-  ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.md'))
-    .map((path) => `docs/${path.replaceAll('\\', '/')}`)
-    .sort(),
-]
 
 const marksIn = (comment: string): ReadonlyMap<string, string> => {
   const [, name = '', value = ''] = /^\s*(\w+):?\s*([^]*?)\s*$/.exec(comment) ?? []
@@ -56,12 +46,3 @@ export const linksOf = (page: string): readonly string[] =>
 /** Commands of locksim in the prose, such as `locksim list faults`, except those with a placeholder `<name>`. */
 export const inlineCommandsOf = (page: string): readonly string[] =>
   [...proseOf(page).matchAll(/`(?:npx )?locksim ([^`<]+)`/g)].map(([, words = '']) => words)
-
-/** The anchors of headings, as GitHub generates them. */
-export const anchorsOf = (page: string): readonly string[] =>
-  [...page.matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
-    heading
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N} _-]/gu, '')
-      .replaceAll(' ', '-'),
-  )

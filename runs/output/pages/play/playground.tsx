@@ -3,6 +3,7 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
 import { FENCED_RUN } from '../../../explain/answer/repairs.ts'
 import type { FaultDrag } from '../chart/fault-handles.tsx'
+import { ManualLink } from '../manual-link.tsx'
 import { RunView } from '../run/run-view.tsx'
 import { pageSentence } from '../words.ts'
 import { addressOf, readAddress } from './play-address.ts'
@@ -208,6 +209,7 @@ export const Playground = ({
               Lesson
             </button>
           )}
+          <ManualLink />
         </div>
       </div>
       <SearchStatus search={search} onMore={(from) => search.begin(entry.plan, from)} />

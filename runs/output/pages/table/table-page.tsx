@@ -2,6 +2,7 @@
 
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import type { LockTable } from '../../../commands/matrix/lock-table.ts'
+import { ManualLink } from '../manual-link.tsx'
 import { moveFocus } from './arrow-keys.ts'
 import { filtered, servicesIn } from './filter.ts'
 import type { Filter } from './filter.ts'
@@ -73,6 +74,7 @@ export const TablePage = ({ table }: { readonly table: LockTable }) => {
         </div>
         <nav aria-label="Site">
           <a href="./">Playground</a>
+          <ManualLink />
         </nav>
       </header>
       <FilterBar table={table} filter={filter} setFilter={setFilter} />
