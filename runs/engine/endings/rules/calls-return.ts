@@ -1,4 +1,7 @@
-/** calls-return: without a fault or failed work, a lock does not end its process, and its release returns; and it never throws in a background task. */
+/**
+ * calls-return: unless a fault occurs or the work fails, the lock does not end its process and its release returns. A background task of
+ * the lock never throws an error.
+ */
 
 import { briefReason } from '#checkers'
 import type { FactEvent } from '#sim'

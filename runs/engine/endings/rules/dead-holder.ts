@@ -1,4 +1,4 @@
-/** dead-holder: the lock of a client that is dead, or can no longer release it, ends by itself. */
+/** dead-holder: if the holder dies or can no longer release the lock, the lock becomes free by itself. */
 
 import { roundedDuration } from '../../plan/fault-words.ts'
 import { byTheEnd, isStoppingAt } from '../failed-run.ts'

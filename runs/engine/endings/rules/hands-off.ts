@@ -1,4 +1,4 @@
-/** hands-off: no request ends or renews another hold that is still valid. */
+/** hands-off: no request ends or renews a lock that is still valid and belongs to another acquisition. */
 
 import { isClient } from '../../plan/lock-setup.ts'
 import type { FailedRun, Revoked } from '../failed-run.ts'

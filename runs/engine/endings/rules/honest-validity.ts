@@ -1,4 +1,4 @@
-/** honest-validity: `validUntil` is not later than the expiry on the servers. */
+/** honest-validity: the time that the lock reports as `validUntil` is not later than its expiry on the servers. */
 
 import { ALMOST_OVER } from '#checkers'
 import { isPlainLock } from '../../plan/lock-setup.ts'

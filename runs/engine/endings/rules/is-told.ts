@@ -1,4 +1,7 @@
-/** is-told: a leader, or a lock with `lost`, `me.lost` or a signal, reports a loss within one lease after the servers answer again. */
+/**
+ * is-told: if a lock can tell its holder that it is lost, it does so within one lease after the servers answer again. This applies to
+ * leader elections, and to locks that use `lost`, `me.lost` or an AbortSignal.
+ */
 
 import type { AnyAlgorithm } from '#algorithms'
 import { roundedDuration } from '../../plan/fault-words.ts'

@@ -1,4 +1,7 @@
-/** leaves-nothing: nothing takes, keeps or renews the lock for a caller that has left, though after a fault a key may stay for one lease. */
+/**
+ * leaves-nothing: once a caller has given up or finished, nothing takes, keeps or renews the lock in its name. After a fault, its key may
+ * remain for one lease.
+ */
 
 import { HINTS } from '../hints.ts'
 import { finalRecordOf } from '../hold-records.ts'

@@ -1,4 +1,4 @@
-/** reads-latest: the transaction of a holder sees what earlier holders have committed, or is repeated. */
+/** reads-latest: the holder's transaction sees everything that earlier holders have committed, or else the transaction is retried. */
 
 import { HINTS } from '../hints.ts'
 import type { Rule } from './rule.ts'

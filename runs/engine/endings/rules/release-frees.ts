@@ -1,4 +1,4 @@
-/** release-frees: a release that nothing disturbs frees the lock or shortens its lease, also after failed work. */
+/** release-frees: if no fault disturbs a release, it frees the lock or shortens its lease, even if the work has failed. */
 
 import { isPlainLock } from '../../plan/lock-setup.ts'
 import { callsWork } from '../failed-run.ts'

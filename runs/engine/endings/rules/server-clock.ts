@@ -1,4 +1,4 @@
-/** server-clock: the wall clock of a client does not decide when a hold ends. */
+/** server-clock: the wall clock of a client does not decide when a lease expires. */
 
 import { isClient, isPlainLock } from '../../plan/lock-setup.ts'
 import type { Plan } from '../../plan/plan.ts'

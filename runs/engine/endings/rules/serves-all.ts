@@ -1,4 +1,4 @@
-/** serves-all: a lock that claims freedom from starvation serves every client that keeps asking. */
+/** serves-all: if a lock claims to be free of starvation, every client that keeps asking eventually gets it. */
 
 import { UNTESTED_HINTS } from '../hints.ts'
 import type { Rule } from './rule.ts'

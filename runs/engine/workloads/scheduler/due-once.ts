@@ -1,4 +1,7 @@
-/** due-once: the due work of a scheduler runs once, unless a fault ends a grant or keeps the clients from it. */
+/**
+ * due-once: a scheduler does its work exactly once for each due time, unless a fault takes the lock from its holder or keeps all clients
+ * from getting it.
+ */
 
 import type { Ending } from '../../endings/endings.ts'
 import { HINTS } from '../../endings/hints.ts'
