@@ -13,8 +13,8 @@ const REDIS_LOCK = './bench/answer/redis-lock.sim.mjs'
 
 /** Each step with its command. Later steps use the files that earlier ones have written to the folder. */
 const stepsIn = (folder: string): Readonly<Record<string, string>> => ({
-  '`new --real` on the class of the README': `new faulty --real ./test/examples/shop/src/lock.ts --dir ${folder}`,
-  '`fuzz --until defect` on that class': `fuzz ${folder}/faulty.sim.ts --until defect`,
+  '`new --real` on the lock of the tutorial': `new faulty --real ./test/examples/shop/src/lock.ts --dir ${folder}`,
+  '`fuzz --until defect` on that lock': `fuzz ${folder}/faulty.sim.ts --until defect`,
   '`fuzz` on a correct class with `ioredis`': `fuzz ${REDIS_LOCK}`,
   '`check --update` on that class': `check ${folder} --only ${REDIS_LOCK} --update`,
   '`new --real` on a lock in PostgreSQL': `new advisory --real ./test/packages/applications/callers-transaction/lock.ts --dir ${folder}`,
