@@ -26,8 +26,6 @@ const NEW_ENTRY = /^(?:[✓✗⊘~!?"}\]-] ?(?!-)|[\w-]+: |.*\S {2,}\S)/
 
 /** Whether `next` is the rest of a wrapped `line`: its first word did not fit, and it begins nothing new. */
 const continues = (line: string, next: string): boolean => {
-  // A command is never wrapped.
-  if (/^\w+: +npx /.test(line)) return false
   // A row of a story repeats its lanes before the rest of its text.
   const rest = next.replace(/^ +[█▒│║·].* {2}/, (lanes) => ' '.repeat(lanes.length))
   const [word] = /\S+/.exec(rest) ?? []
