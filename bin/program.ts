@@ -16,7 +16,7 @@ export const commands: Readonly<
     load: () => import('./commands/new.ts'),
   },
   fuzz: {
-    summary: 'Tests a lock or operation under many faults, shows failures',
+    summary: 'Searches for faults that break a lock or operation',
     load: () => import('./commands/fuzz.ts'),
   },
   run: {
@@ -69,6 +69,16 @@ export const commands: Readonly<
   },
 }
 
+const AFTER_HELP = `
+An operation is code of your application with an invariant on its data.
+
+See a lock fail: npx locksim run redlock --scenario gc-pause
+Run every lock:  npx locksim run --seed 7
+Change a lock:   npx locksim new my-lock --from redlock
+Test your own:   npx locksim new --real ./my-lock.ts
+
+Exit codes: 0 held, 1 violated, 2 bad input, 3 bug, 4 untested, 130 interrupted`
+
 const BAD_INPUT = 2
 
 /** Refuses an option in place of the value of another one: `--html --json` would write a file called `--json`. */
@@ -106,10 +116,7 @@ export const program = async (given: readonly string[], io: Io): Promise<number>
       getErrHelpWidth: () => io.columns,
       outputError: (text, write) => write(printableLines(text).replace(/^error: /, 'locksim: ')),
     })
-    .addHelpText(
-      'after',
-      '\nSee a lock fail: npx locksim run redlock --scenario gc-pause\nTest your own:   npx locksim new --real ./my-lock.ts\n\nExit codes: 0 held, 1 violated, 2 bad input, 3 bug, 4 untested, 130 interrupted',
-    )
+    .addHelpText('after', AFTER_HELP)
   const asked = given.find((word) => !word.startsWith('-') && word !== 'help')
   for (const [name, { summary, load }] of Object.entries(commands)) {
     const command = root.command(name).description(summary)

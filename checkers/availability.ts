@@ -87,7 +87,7 @@ const checkAvailability = (header: RunHeader, { facts }: SharedHistory): Judgeme
       }
       if (lasting !== undefined && end.why !== 'finished') {
         return inconclusive(
-          `${evidence}; a client was still waiting when the run was cut off`,
+          `${evidence}; a client was still waiting when the run was stopped`,
           measures,
         )
       }

@@ -156,7 +156,7 @@ const checkProgress = (header: RunHeader, { facts: seen, holds }: SharedHistory)
         )
       if (lasting !== undefined && end.why !== 'finished') {
         return inconclusive(
-          `${evidence}; a client was still waiting when the run was cut off`,
+          `${evidence}; a client was still waiting when the run was stopped`,
           measures,
         )
       }

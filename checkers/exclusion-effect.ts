@@ -187,8 +187,8 @@ export const exclusionEffect = defineChecker({
   code: 'ef',
   kind: 'safety',
   summary:
-    'holds do not interfere at the store: the result is as if they had run one after the other',
-  violation: 'two clients worked at once',
+    'holders do not interfere at the store: the result is as if they had run one after the other',
+  violation: 'two clients’ reads and writes interleaved',
   source:
     'Bernstein, Hadzilacos, Goodman, Concurrency Control and Recovery in Database Systems (1987), chapter 2: conflict-serializability; Martin Kleppmann, How to do distributed locking (2016)',
   fencingHelps: true,

@@ -62,7 +62,7 @@ describe('startJudging', () => {
     const cut = judging.end({ ...end, why: 'event-budget' })
     expect(cut.map(({ verdict }) => verdict)).toEqual(['inconclusive', 'inconclusive'])
     expect(cut[0]).toMatchObject({
-      evidence: '3 holds; the run was cut off at 1,500 ms',
+      evidence: '3 holds; the run was stopped early at 1,500 ms',
       measures: { violations: 0 },
     })
     for (const why of ['finished', 'horizon'] as const) {

@@ -43,7 +43,7 @@ const tableOf = (checkers: readonly Checker<string>[]): Table => {
 const ofWholeRun = (finding: Finding, { kind }: Checker<string>, end: RunEnd): Finding =>
   finding.verdict === 'held' && end.why === 'event-budget' && kind !== 'coverage'
     ? inconclusive(
-        `${finding.evidence}; the run was cut off at ${inMs(end.atMs)}`,
+        `${finding.evidence}; the run was stopped early at ${inMs(end.atMs)}`,
         finding.measures,
       )
     : finding

@@ -274,7 +274,7 @@ const checkOnce = (
   const [miss] = missed.sort(([one], [other]) => other - one)
   if (miss !== undefined) return violated(evidence, measures, explainMissed(facts, miss[1], turns))
   if (end.why !== 'finished' && [...open].some((dueMs) => !done.has(dueMs))) {
-    return inconclusive(`${evidence}; work was still due when the run was cut off`, measures)
+    return inconclusive(`${evidence}; work was still due when the run was stopped`, measures)
   }
   const isShared = ({ firstMs }: Work): boolean => (clientsAt.get(firstMs)?.size ?? 0) > 1
   if (done.size === 0) return untested(`${evidence}; no work was completed`, measures)

@@ -296,7 +296,7 @@ describe('ownership', () => {
     )
     const later = [did(120, again, 'acquiring'), serves(121, again), granted(122, again)]
     expect(reason(...later, drops(130, again, 'request', one))).toMatch(
-      /ended the hold client-1#2 at 130 ms because of the release of client-1#1\. client-1 released the wrong one of its holds, client-1#2\.$/,
+      /ended the hold client-1#2 at 130 ms because of the release of client-1#1\. client-1 released the lock that it held from another acquisition\.$/,
     )
   })
 

@@ -1,4 +1,4 @@
-/** ownership: no client ends or renews a hold that is not its own, neither by a release nor from a background task. */
+/** ownership: no client ends or renews a lock that is not its own, neither by a release nor from a background task. */
 
 import type { FactEvent, FactOf, Origin } from '#sim'
 import { defineChecker } from './checker.ts'
@@ -44,11 +44,11 @@ const requestOf = ({ hold, client, activity }: Origin, succeeded: boolean): stri
   return succeeded ? `a background request of ${hold}` : `a request of the failed attempt ${hold}`
 }
 
-const harmText = ({ kind, by, client, hold }: Harm): string => {
+const harmText = ({ kind, by, client }: Harm): string => {
   if (kind === 'service-prolonged') return `${by.client} renewed the lock that ${client} held.`
   const isRelease = by.activity === 'releasing'
   if (by.client === client) {
-    return `${client} ${isRelease ? 'released' : 'ended'} the wrong one of its holds, ${hold}.`
+    return `${client} ${isRelease ? 'released' : 'ended'} the lock that it held from another acquisition.`
   }
   return isRelease
     ? `${by.client} released the lock that ${client} held.`
@@ -264,8 +264,8 @@ export const ownership = defineChecker({
   code: 'ow',
   kind: 'safety',
   summary:
-    'no client ends or renews a hold that is not its own, by a release or from a background task',
-  violation: 'a request ended or renewed the lock of another hold',
+    'no client ends or renews a lock that is not its own, by a release or from a background task',
+  violation: 'a request ended or renewed a lock that was not its own',
   source:
     'redis.io, "Distributed Locks with Redis": why a client must not remove a lock created by another; Jepsen OwnerAwareMutex',
   sees: [

@@ -1,4 +1,4 @@
-/** `check`: for CI. Runs saved counterexamples and fresh runs, and compares the results with the recorded ones. */
+/** `check`: for CI. Runs saved counterexamples and random runs, and compares the results with the recorded ones. */
 
 import { check } from '../../runs/commands/check/check-folder.ts'
 import { makeWritable } from '../../runs/files/text-file.ts'
@@ -27,12 +27,12 @@ export const command = defineCommand<CheckOptions>({
       .option('--shard <index/count>', 'check one part of the locks, e.g. 2/4')
       .option(
         '--seed <n>',
-        'first random seed of the fresh runs (default: as recorded)',
+        'first random seed of the random runs (default: as recorded)',
         wholeNumber(0),
       )
       .option(
         '--runs <n>',
-        'fresh runs of each lock (default: as recorded, or 200)',
+        'random runs of each lock (default: as recorded, or 200)',
         wholeNumber(1, 100_000_000),
       )
       .option(...EFFORT_FLAG)

@@ -48,7 +48,7 @@ export const command = defineCommand<FuzzOptions>({
       .argument(...LOCKS_OR_OPERATIONS_ARGUMENT)
       .option(
         '--runs <n>',
-        `random runs for each operation (usually ${RUNS_OF_OPERATION}) or lock (default: ${RUNS_OF_ONE}, of real code ${RUNS_OF_REAL_CODE}, of several locks ${RUNS_OF_EACH} each)`,
+        `number of random runs (default: ${RUNS_OF_ONE} for one model, ${RUNS_OF_REAL_CODE} for real code, ${RUNS_OF_EACH} each for several locks, usually ${RUNS_OF_OPERATION} for an operation)`,
         wholeNumber(1, RUNS_MAX),
       )
       .option('--time <time>', 'time for the runs of each lock, e.g. 30s or 5m', duration)
@@ -59,11 +59,11 @@ export const command = defineCommand<FuzzOptions>({
       .option(...FAULTS_FLAG)
       .option(
         '--until <end>',
-        'when to stop: found (first violation), defect (first broken rule), time (with --time) or runs',
+        'when to stop: "found" at the first violation, "defect" at the first defect, "time" when --time is over, "runs" after all --runs',
       )
       .option(
         '--accept <limits>',
-        'do not fail for these limits, which correct locks have too, e.g. late,failover',
+        'do not fail because of these known limitations, e.g. late,failover (see `npx locksim list limitations`)',
         (text: string, before: readonly string[] | undefined) => [
           ...(before ?? []),
           ...text.split(',').map((name) => name.trim()),
@@ -76,7 +76,7 @@ export const command = defineCommand<FuzzOptions>({
       )
       .option(
         '--html <folder>',
-        'write index.html with the answer, and a page for each counterexample',
+        'write index.html with the report, and a page for each counterexample',
       )
       .option('--fresh', 'ignore the results of an earlier search in the folder of --out')
       .option(...TRUST)

@@ -54,7 +54,7 @@ const guessLines = ({ guesses }: NewRealLock, io: Io): readonly string[] =>
     ? []
     : [
         '',
-        'guessed; change the module where your application differs:',
+        'locksim guessed the following; edit the module where a guess is wrong:',
         ...guesses.flatMap((guess) => hanging('  - ', guess, styleOf(io))),
       ]
 

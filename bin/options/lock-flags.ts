@@ -39,7 +39,7 @@ export const LOCKS_ARGUMENT = [
 
 export const LOCKS_OR_OPERATIONS_ARGUMENT = [
   LOCKS_ARGUMENT[0],
-  'names of locks (see `npx locksim list`) or paths to your own locks or operations; default: every built-in lock',
+  'names of locks (see `npx locksim list`) or paths to your own locks or operations (application code with an invariant on its data); default: every built-in lock',
 ] as const
 
 export const TTL_FLAG = [
@@ -50,13 +50,13 @@ export const TTL_FLAG = [
 
 export const DUE_FLAG = [
   '--due <time>',
-  'clients ask for the lock on a schedule, e.g. every 5m; with 5m,until-done they retry until the work is done',
+  'clients ask for the lock at this interval, like a cron job, e.g. 5m; with 5m,until-done they also retry until the job is done',
   readDue,
 ] as const
 
 export const FENCING_FLAG = [
   '--fencing <what>',
-  'how the store protects its data: off, writes (checks their tokens), all (also of reads) or compare (compare-and-set)',
+  'what the data store checks: "off" checks nothing, "writes" checks the fencing tokens of writes, "all" checks those of reads and writes, "compare" uses compare-and-set',
 ] as const
 
 export const SET_FLAG = [

@@ -114,7 +114,7 @@ const endingTerms = (reference: Entries): readonly Term[] => {
   const ending = (name: (typeof ENDING_NAMES)[number]): Term => {
     const summary = reference.get(name) ?? endingWords(name)
     if (!isDefect(name)) {
-      const accept = `a correct lock of the same kind has it, too; with --accept ${name} it does not fail fuzz`
+      const accept = `even a correct lock of this kind has this limitation; with --accept ${name}, fuzz does not fail because of it`
       return term('known limitation', name, summary, { note: accept })
     }
     const broken = rules.filter((rule) => reference.get(rule.name)?.includes(`\`${name}\``))

@@ -112,7 +112,7 @@ const schema = openObject({
   format: v.literal(RECORD_FORMAT, `"${RECORD_FORMAT}"`),
   /** The name of the lock, or the path of its module. */
   algorithm: v.pipe(v.string('the name of a lock'), v.nonEmpty('the name of a lock')),
-  /** The results of its fresh runs. */
+  /** The results of its random runs. */
   verdicts: v.optional(verdicts),
   /** Its counterexamples by name. Other commands take one of them as `redlock.json#lost-update.pause`. */
   counterexamples: v.optional(v.record(name, v.unknown(), 'counterexamples by name'), {}),

@@ -24,7 +24,7 @@ const withDefaultsOf = <One extends Saved>(saved: One, version: string): One => 
   parameters: { ...earlierDefaults(saved.algorithm, version), ...saved.parameters },
 })
 
-/** A plan, or the fresh runs of a record, with the defaults of the version that wrote its file. */
+/** A plan, or the random runs of a record, with the defaults of the version that wrote its file. */
 export const asWrittenBy = <One extends Saved>(
   version: string,
   path: string,

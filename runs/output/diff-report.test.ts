@@ -116,7 +116,7 @@ describe('the report of a comparison', () => {
     expect(report.match(/^steps: /gm)).toHaveLength(1)
     expect(unwrapped(report)).toContain(`also new: ✗ ${failureOf(paused).headline}`)
     expect(unwrapped(report)).toContain(
-      `no longer found: ✓ lost-update: ${repaired.counterexample.sentence}`,
+      `no longer found: ✓ only main failed like this: lost-update: ${repaired.counterexample.sentence}`,
     )
     expect(unwrapped(report)).toContain(
       '✗ my-lock is worse than main: it violates ownership and mutual exclusion',
@@ -132,7 +132,7 @@ describe('the report of a comparison', () => {
 
   it('names what both versions violate, so that "no worse" does not look like "held"', () => {
     const report = text(inputOf([]))
-    expect(unwrapped(report)).toContain('violated by both: mutual exclusion')
+    expect(unwrapped(report)).toContain('both violate mutual exclusion')
     expect(report).toContain('✓ my-lock is no worse than main in these runs (evidence, not proof)')
     expect(diffJson(inputOf([])).violatedByBoth).toEqual(['exclusion/effect'])
   })

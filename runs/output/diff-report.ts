@@ -17,6 +17,7 @@ import type { Side } from '../commands/diff/compare.ts'
 import { parsePlan } from '../engine/plan/plan.ts'
 import { EXIT } from '../engine/run/outcome.ts'
 import type { ExitCode } from '../engine/run/outcome.ts'
+import { explainedTitle } from '../explain/story/harm-words.ts'
 import { answerText } from './text/answer-text.ts'
 import { signOf, signOfViolated } from './verdict-signs.ts'
 import type { Sign } from './verdict-signs.ts'
@@ -103,7 +104,7 @@ export const whyWorse = (
     ...endingTexts(named).map((text) => `it has ${text}`),
     ...(violated.length === 0
       ? []
-      : [`it violates ${listOf([...new Set(violated.map(titleOf))])}`]),
+      : [`it violates ${listOf([...new Set(violated.map(titleOf))].map(explainedTitle))}`]),
     ...worse.flatMap(({ worsened }) => worsened ?? []),
     ...ofProfile,
   ].join('; ')
@@ -229,8 +230,8 @@ export const similarText = (
     return `it occurred in a ${isScripted(counterexample.plan) ? 'systematic' : 'random'} run; ${other} ${wasHidden === true ? 'has a race, which hides it' : 'showed it in none'}`
   if (difference.worsened !== undefined)
     return `it occurred in a systematic run and ${similar.runs} similar ones; ${other} survived this situation`
-  if (key !== undefined) return `it occurred in a systematic run, and with ${other} in none`
-  return `${byName ? 'it occurred' : `${guarantee} was violated`} in ${similar.violated} of ${similar.runs} similar runs, and with ${other} in none`
+  if (key !== undefined) return `it occurred in a systematic run, but never with ${other}`
+  return `${byName ? 'it occurred' : `${guarantee} was violated`} in ${similar.violated} of ${similar.runs} similar runs, but in none with ${other}`
 }
 
 /** Sums up a comparison, with the guesses on which it rests. */

@@ -234,16 +234,16 @@ describe('the legend', () => {
   it('explains the signs that occur, each once, in one order', () => {
     expect(signLegend(['both', 'good', 'stuckAside'], plainStyle, { claims: true })).toEqual([
       '✓ held',
-      '✗ two at once, or similar harm',
-      '⊘ nobody gets in, or too late',
+      '✗ unsafe (e.g. two holders at once)',
+      '⊘ a client waits too long or forever',
       '* documented by the lock',
     ])
   })
 
   it('explains both signs of a lock that has both', () => {
     expect(signLegend(['both'], plainStyle)).toEqual([
-      '✗ two at once, or similar harm',
-      '⊘ nobody gets in, or too late',
+      '✗ unsafe (e.g. two holders at once)',
+      '⊘ a client waits too long or forever',
     ])
   })
 
@@ -256,7 +256,7 @@ describe('the legend', () => {
     const both = [...about('redlock'), ...about('two-phase-commit')]
     expect(signLegend(['good', 'stuck'], plainStyle, { about: both })).toEqual([
       '✓ held',
-      '⊘ nobody gets in, or too late',
+      '⊘ a client waits too long or forever',
       '⊘ of commit protocols: blocked',
     ])
   })

@@ -35,14 +35,14 @@ const { held, violated, untested, inconclusive, 'not offered': notOffered } = VE
 const UNSAFE = {
   glyphs: ['unsafe'],
   word: violated,
-  meaning: 'two at once, or similar harm',
+  meaning: 'unsafe (e.g. two holders at once)',
   ofCommits: 'participants disagree or decide wrongly',
 } as const
 
 const STUCK = {
   glyphs: ['stuck'],
   word: violated,
-  meaning: 'nobody gets in, or too late',
+  meaning: 'a client waits too long or forever',
   ofCommits: 'blocked',
 } as const
 

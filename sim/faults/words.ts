@@ -72,12 +72,14 @@ export const sinceWords = (at: Moment): string => momentWords(at, undefined, 'af
 export const whenWords = (at: Moment, subject?: string): string =>
   momentWords(at, subject, 'right after')
 
-/** The same for a fault that lasts: ` for 5 s from the start`, ` for 5 s, 3 ms after it sent its write`. A remark follows the duration. */
+/** The same for a fault that lasts: ` for the first 5 s`, ` for 5 s, 3 ms after it sent its write`. A remark follows the duration. */
 export const lastingWords = (
   { at, forMs }: { readonly at: Moment; readonly forMs?: number | undefined },
   subject?: string,
   remark?: string,
 ): string => {
+  if (at === 0 && forMs !== undefined)
+    return ` for the first ${durationWords(forMs)}${remark === undefined ? '' : `, ${remark}`}`
   const length = lengthWords(forMs, durationWords) + (remark === undefined ? '' : `, ${remark},`)
   if (at === 0) return `${length} from the start`
   if (typeof at === 'number') return `${length} from ${durationWords(at)} on`

@@ -42,7 +42,7 @@ describe('what is shown of a lock with a published defect', () => {
     [
       'memcached-add',
       'a release deletes the item without asking whose it is',
-      /^ownership: .* released the (wrong one of its holds|lock that client-\d held)/,
+      /^ownership: .* released the lock that (it held from another acquisition|client-\d held)/,
     ],
     [
       'db-insert',

@@ -41,7 +41,9 @@ describe('diff', () => {
   it('shows with --fencing all that tokens end the harm of a pause, but not that of lost data', async () => {
     const flags = `--runs ${runs.realCode} --fencing all --faults pause,crash,failover`
     const { code, text } = await diffOn(NEW_TOKENS, flags, ['late', 'forgets', 'failover'])
-    expect(text).toMatch(/no longer found:.* ✓ two clients get in when a client is paused/)
+    expect(text).toMatch(
+      /no longer found:.* ✓ only .*? failed like this: two clients get in when a client is paused/,
+    )
     expect(text).not.toMatch(/✓ two clients get in when (redis restarts|a replica)/)
     expect(code).toBe(0)
   })

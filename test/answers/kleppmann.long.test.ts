@@ -39,10 +39,10 @@ describe('a run in which fencing saves the data', () => {
 })
 
 describe('a headline', () => {
-  it('begins with the decisive fault, and not with the partition that prepares it', async () => {
+  it('tells the faults in the order in which they happen', async () => {
     const { text } = await screenOf('run redlock --scenario clock-jump')
     expect(text).toMatch(
-      / ✗ redlock violates mutual exclusion: the wall clock of redis-3 .*; earlier, client-1 was partit/,
+      / ✗ redlock violates mutual exclusion: client-1 was partitioned [^;]*; the wall clock of redis-3 /,
     )
   })
 })
@@ -58,7 +58,7 @@ describe('a story', () => {
     expect(kept.text).toMatch(/database crashes and restarts .* INSERT .* → duplicate key/)
     expect(kept.text).not.toContain('is lost')
     const lost = await screenOf('run redis-set-px --scenario crash')
-    expect(lost.text).toContain('the grant to client-1 is lost')
+    expect(lost.text).toContain('the lock service forgets that client-1 has the lock')
   })
 })
 

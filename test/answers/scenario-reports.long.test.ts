@@ -130,7 +130,7 @@ describe.each(algorithms)('under each scenario, $name', (lock) => {
           ? ['assumes', /[^.]+\. If [^.]+\. It does not claim to tolerate that/]
           : [
               'violates',
-              /[^:]+(?:: (?:without any fault|even without its faults), |: .*; then |: .* This is a defect)/,
+              /[^:]+(?:: without any fault, |: .*; this also happens without any fault|: .*; then |: .* This is a defect)/,
             ]
         expect(brief).toMatch(
           new RegExp(`^(?:${isSaved ? '!' : signs[exitCode]}) ${lock.name} ${verb} `, 'm'),

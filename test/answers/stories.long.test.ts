@@ -80,7 +80,10 @@ it.each([
   ['run redis-setnx-getset --seed 3 --full', /set forward by 4,746/],
   ['run db-insert --seed 3', /one of the partitions/],
   ['run db-insert-reentrant --seed 3', /a second time .* only the inner grant .* is free/],
-  ['run majority-commit --seed 3', /: even without its faults, .* votes no(?!.*fix:)/],
+  [
+    'run majority-commit --seed 3',
+    /: (?=.*; this also happens without any fault).* votes no(?!.*fix:)/,
+  ],
   ['run spring-redis-lock --seed 3', /^[^█]*client-1 was paused/],
 ])('%s says %s', async (command, words) => {
   expect(unwrapped((await commandIn({}).locksim(command)).out)).toMatch(words)

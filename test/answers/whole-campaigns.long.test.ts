@@ -162,7 +162,7 @@ describe('a whole campaign', () => {
       )
       expect(out).toMatch(/^✗ redis-set-px violates lost-update/m)
       expect(unwrapped(out)).toMatch(/held.* deadlock-freedom/)
-      expect(out.replace(/\s+/g, ' ')).toMatch(/clients competed in \d+ % of those/)
+      expect(out.replace(/\s+/g, ' ')).toMatch(/random runs \(\d+ % with competing clients\)/)
       expect(out).toMatch(
         /^✗ redis-set-px violated exclusion\/effect\nagain: npx locksim fuzz redis-set-px --runs 1000 --seed 0\n$/m,
       )

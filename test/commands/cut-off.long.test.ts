@@ -23,7 +23,7 @@ const PLAN = {
   clients: 20,
   eventsMax: 500,
 } as const
-const HEADLINE = /^\? redis-set-px, cut off at [\d,.]+ s: no violation, but this run is/m
+const HEADLINE = /^\? redis-set-px, stopped early at [\d,.]+ s: no violation, but this run is/m
 
 describe('a run that was cut off at its limit of events', () => {
   writeFileSync(at('plan.json'), JSON.stringify(PLAN))
@@ -39,7 +39,7 @@ describe('a run that was cut off at its limit of events', () => {
       )
       expect(out).not.toContain('✓')
       const full = await locksim([...words, '--full'])
-      expect(full.out).toMatch(/^redis-set-px, seed 0, cut off at [\d,.]+ ms\n/)
+      expect(full.out).toMatch(/^redis-set-px, seed 0, stopped early at [\d,.]+ ms\n/)
       expect(full.out).not.toMatch(/^✓ (?!contention)/m)
     },
   )
@@ -58,7 +58,7 @@ describe('a run that was cut off at its limit of events', () => {
     await locksim(['run', '--plan', at('plan.json'), ...words])
     expect((await locksim(['show', at('trace.jsonl')])).out).toMatch(HEADLINE)
     expect(readFileSync(at('run.html'), 'utf8')).toMatch(
-      /"tone":"unclear","text":"No violation, but this run was cut off at [\d,.]+ ms"/,
+      /"tone":"unclear","text":"No violation, but this run was stopped early at [\d,.]+ ms"/,
     )
   })
 
@@ -67,7 +67,7 @@ describe('a run that was cut off at its limit of events', () => {
     const { algorithm, plan, verdicts, landed } = result
     expect(outcomeOf(algorithm, result)).toMatchObject({
       exitCode: 4,
-      cutOff: expect.stringMatching(/^cut off at [\d,.]+ ms$/) as string,
+      cutOff: expect.stringMatching(/^stopped early at [\d,.]+ ms$/) as string,
     })
     expect(outcomeOf(algorithm, { plan, verdicts, landed }).exitCode).toBe(4)
     expect(() => expect(result).toHaveHeld('exclusion/effect')).toThrow(/ended too early/)
@@ -78,7 +78,7 @@ describe('a run that was cut off at its limit of events', () => {
     const plan = JSON.stringify({ ...PLAN, algorithm: 'no-lock', rounds: 9 })
     const { code, out } = await locksim(['run', '--plan', plan])
     expect(code).toBe(1)
-    expect(out).toMatch(/^✗ no-lock violates [^]*\n {2}This run was cut off at [\d,.]+ ms\./m)
+    expect(out).toMatch(/^✗ no-lock violates [^]*\n {2}This run was stopped early at [\d,.]+ ms\./m)
   })
 })
 

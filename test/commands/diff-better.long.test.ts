@@ -26,7 +26,9 @@ it('shows what got better in a line, and in full if asked', async () => {
   const good = repository.write({ 'good.ts': CAREFUL })
   const brief = await diff(old, good)
   expect(brief.code).toBe(0)
-  expect(brief.out).toMatch(/^✓ [^]*\n\nno longer found:\n✓ ownership: the work took/)
+  expect(brief.out).toMatch(
+    /^✓ [^]*\n\nno longer found:\n✓ only \S+ failed like this: ownership:\s+the\s+work\s+took/,
+  )
   expect(unwrapped(brief.out)).toMatch(/✓ file-lock is no worse than \S+old\.ts in these runs/)
   const full = await diff(old, good, '--full')
   expect(full.out).toMatch(/✗ file-lock violates ownership: client-1 removes the lock of client-2/)

@@ -19,7 +19,7 @@ describe('limit', () => {
       '✗ a pause of 9,899 ms breaks redis-set-px (lease 10 s, 100 ms of work)',
       'when:  right before client-1 sends "write" to store; then client-2 overwrote the value that client-1 had written',
       expect.stringMatching(
-        /^less: {2}no shorter pause did; 5 moments, \d+ runs; each message takes 1 ms$/,
+        /^tried: no shorter pause broke it in \d+ runs, pausing the client at 5 points of its code; each message takes 1 ms$/,
       ),
       expect.stringMatching(/^again: npx locksim run redis-set-px --plan '\{.*\}'$/),
     ])
@@ -123,9 +123,9 @@ describe('limit', () => {
 describe('limit --pause', () => {
   it('prints the TTL that held, and that one second less is too little', async () => {
     const { code, lines } = await limit('redis-set-px --work 5s --pause 20s')
-    expect(lines.slice(0, 2)).toEqual([
-      '✓ for pauses of 20 s: --set ttlMs=26000',
-      'less:  with ttlMs=25000 a shorter pause breaks redis-set-px: 19,999 ms',
+    expect([lines[0], lines[3]]).toEqual([
+      '✓ for pauses of 20 s: use --set ttlMs=26000',
+      'why:   a shorter TTL is not enough: with ttlMs=25000, a pause of 19,999 ms breaks redis-set-px',
     ])
     expect(code).toBe(0)
   })
@@ -140,15 +140,18 @@ describe('limit --pause', () => {
     ['shedlock --work 5s', '--set lockAtMostForMs=26000'],
     ['zk-sequential', '--set sessionTimeoutMs=30000'],
   ] as const)('answers %s with %s, which then holds', async (line, settings) => {
-    expect(await firstLine(`${line} --pause 20s`)).toEqual([0, `✓ for pauses of 20 s: ${settings}`])
+    expect(await firstLine(`${line} --pause 20s`)).toEqual([
+      0,
+      `✓ for pauses of 20 s: use ${settings}`,
+    ])
     expect((await limit(`${line} ${settings} --longest 20s`)).code).toBe(0)
   })
 
   it('does not go below the shortest TTL that the servers accept', async () => {
     const { lines } = await limit('consul-session --pause 1s')
-    expect(lines.slice(0, 2)).toEqual([
-      '✓ for pauses of 1 s: --set ttlMs=10000',
-      'less:  no shorter TTL in whole seconds is possible for consul-session',
+    expect([lines[0], lines.find((line) => line.startsWith('why:'))]).toEqual([
+      '✓ for pauses of 1 s: use --set ttlMs=10000',
+      'why:   no shorter TTL in whole seconds is possible for consul-session',
     ])
   })
 
@@ -182,7 +185,7 @@ describe('limit --pause', () => {
     const { out } = await locksim('limit redis-set-px --pause 3s --json')
     expect(JSON.parse(out)).toMatchObject({
       exitCode: 0,
-      answer: 'for pauses of 3 s: --set ttlMs=4000',
+      answer: 'for pauses of 3 s: use --set ttlMs=4000',
       result: { verdict: 'held', shortestMs: 9_899 },
       ttl: {
         outcome: 'found',

@@ -161,7 +161,7 @@ describe('Ctrl-C', () => {
       /no-lock +✗/,
     )
     expect(code).toBe(130)
-    expect(out).toContain('✗ two at once, or similar harm')
+    expect(out).toContain('✗ unsafe (e.g. two holders at once)')
     expect(out).not.toContain('redlock')
   })
 

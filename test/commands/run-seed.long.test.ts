@@ -18,7 +18,7 @@ describe('a run of several locks', () => {
     const { out } = await locksim('run --seed 7')
     expect(out).toMatch(/^ +faults in this run +mutual exclusion +liveness$/m)
     expect(out).toMatch(
-      /^redis-setnx-getset +clock jump, client crash +✗ jobs interleave +✓ held$/m,
+      /^redis-setnx-getset +clock jump, client crash +✗ race on the data +✓ held$/m,
     )
     expect(out).toMatch(/^redlock +clock jump, wrong clock +✓ held +✓ held\nzk-sequential /m)
     expect(out).toMatch(/^db-insert +clock drift, partition +\? untested +\? inconclusive$/m)
@@ -43,7 +43,7 @@ describe('a run of several locks', () => {
   it('merges equal lines to fit the screen, and counts the canaries separately', async () => {
     const { out } = await locksim('run --scenario gc-pause')
     expect(beyondScreen(out)).toEqual([])
-    expect(out).toMatch(/^✗ client pause: jobs interleave \([^)]* redlock,/m)
+    expect(out).toMatch(/^✗ client pause: race on the data \([^)]* redlock,/m)
     expect(out).toContain('2 broken on purpose')
     expect(out).not.toContain('different faults')
   })

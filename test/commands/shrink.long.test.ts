@@ -74,7 +74,7 @@ describe('locksim shrink', () => {
     const { code, out, err } = await locksim(['shrink', broken])
     expect([code, err]).toEqual([1, ''])
     expect(out).toMatch(
-      /^redlock, shrunk for exclusion\/effect\n\s+faults\s+clients\s+rounds\s+servers\s+events\n {2}before\s+2\s+3\s+2\s+5\s+[\d,]+\n {2}after\s+1\s+2\s+1\s+3\s+[\d,]+\n1-minimal: none of the \d+ plans that are one step smaller violates\nexclusion\/effect/,
+      /^redlock, shrunk for exclusion\/effect \(race on the data\)\n\s+faults\s+clients\s+rounds\s+servers\s+events\n {2}before\s+2\s+3\s+2\s+5\s+[\d,]+\n {2}after\s+1\s+2\s+1\s+3\s+[\d,]+\nIt does not shrink further: none of the \d+ plans that are one step smaller\sviolates this guarantee/,
     )
     expect(out).toMatch(
       /\nfaults:\n {2}client-1 was paused for 1[01] s right after it sent its write\n {4}without this fault: exclusion\/effect held: /,
@@ -157,7 +157,7 @@ describe('locksim shrink', () => {
 
   it('says when it ran out of tries', async () => {
     const { code, out } = await locksim(['shrink', broken, '--tries', '2'])
-    expect(out).toContain('not 1-minimal: 2 plans tried, the limit set by --tries')
+    expect(out).toContain('It may shrink further: 2 plans tried, the limit set by --tries')
     expect(code).toBe(1)
   })
 

@@ -116,9 +116,7 @@ describe('a campaign in which the code of a model throws', () => {
       'fuzz ./lock.mjs --runs 20 --effort 0 --faults message --workers 1',
     )
     expect(code).not.toBe(0)
-    expect(text).toMatch(
-      /\? liveness inconclusive, although claimed: its own code failed in \d+ runs?/,
-    )
+    expect(text).toMatch(/\? liveness inconclusive: its own code failed in \d+ runs?/)
     expect(text).not.toMatch(/✓ \w[\w ]* held/)
   })
 })
@@ -140,7 +138,9 @@ describe('commit protocols', () => {
 describe('the page of a lock', () => {
   it('shows the assumptions of a lock, and the wrong clocks of its example', async () => {
     const screen = await screenOf('describe redlock --seeds 1 --workers 1')
-    expect(screen).toContain('They assume that no server loses its data, and that clocks')
+    expect(screen).toContain(
+      'These guarantees assume that no server loses its data, and that clocks',
+    )
     expect(screen).toMatch(/clock-drift ✗ violated, outside its assumptions/)
     expect(screen).toMatch(/Example: .* the clocks of redis-1 ran fast/)
   })

@@ -21,7 +21,7 @@ describe('fuzz', () => {
   it('says what it has searched, and what it has left out', async () => {
     const { out } = await commandIn({}).locksim(`${line} --accept late`)
     expect(out).toMatch(
-      /^searched: faults at 2 kinds of request, up to \d disturbances in a run\nleft out: at least [\d,]+ less likely runs; for more, use --effort 5$/m,
+      /^searched: up to \d faults or other events per run, placed at 2 kinds of request\nleft out: at least [\d,]+ less likely runs; for more, use --effort 5$/m,
     )
   })
 

@@ -204,7 +204,7 @@ describe('checking a folder against what is recorded', () => {
     const [first] = result.locks[0]?.differences ?? []
     expect(first).toMatchObject({ kind: 'fails', guarantee: undefined })
     expect(first?.message).toMatch(
-      /^its own code failed in 20 of 20 fresh runs, first in run 1 \(seed \d+\): .*it has a mistake in it/,
+      /^its own code failed in 20 of 20 random runs, first in run 1 \(seed \d+\): .*it has a mistake in it/,
     )
   })
 
@@ -293,7 +293,7 @@ describe('--update', () => {
     expect(readCounterexample(join(folder, FILE)).hash).not.toBe(counterexample.hash)
   })
 
-  it('writes counterexamples from fresh runs into the file of the lock, and replaces no file', async () => {
+  it('writes counterexamples from random runs into the file of the lock, and replaces no file', async () => {
     const folder = freshFolder()
     writeFileSync(join(folder, RECORD), '{ "format": "locksim-plan/1" }')
     const { changes } = await checked(folder, { update: true, runs: 200 })

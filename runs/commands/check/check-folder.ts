@@ -31,7 +31,7 @@ import { hasOnlyOtherRuns } from './other-runs.ts'
 /** The request for a check. */
 export interface CheckRequest extends IsolateOption {
   readonly folder: string
-  /** The first seed and the number of the fresh runs; as recorded if left out. */
+  /** The first seed and the number of the random runs; as recorded if left out. */
   readonly seed?: number
   readonly runs?: number
   /** How many times the usual budget the deeper systematic runs get; as recorded if left out, or 1. */

@@ -1,4 +1,4 @@
-/** Checks one lock: repeats its counterexamples, makes fresh runs, and compares both with the recorded results. */
+/** Checks one lock: repeats its counterexamples, makes random runs, and compares both with the recorded results. */
 
 import { hasInvariant, isOperation, isRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
@@ -74,7 +74,7 @@ const ownFailure = (
 ): CheckDifference | undefined =>
   first &&
   failure(
-    `its own code failed in ${errors} of ${runs} fresh runs, first in run ${first.run + 1} (seed ${first.seed}): ${first.message}`,
+    `its own code failed in ${errors} of ${runs} random runs, first in run ${first.run + 1} (seed ${first.seed}): ${first.message}`,
   )
 
 /** The run in which a thread ended. Counterexamples are counted first. */
@@ -82,7 +82,7 @@ const placeOf = (at: number, files: LockTask['files'], { seed, runs }: Budget): 
   if (at === files.length + runs) return 'in a systematic run'
   const file = files[at]
   return file === undefined
-    ? `in fresh run ${at - files.length + 1} of seed ${seed}`
+    ? `in random run ${at - files.length + 1} of seed ${seed}`
     : `in ${file.path}`
 }
 
@@ -301,7 +301,7 @@ const checkLock = (runner: Runner, task: LockTask): LockCheck => {
   }
 }
 
-/** One task for each lock, not for each part of its runs: its verdicts depend on the counterexamples and the fresh runs together. */
+/** One task for each lock, not for each part of its runs: its verdicts depend on the counterexamples and the random runs together. */
 export const checkTask: WorkerTask<LockTask, LockCheck> = {
   module: import.meta.url,
   name: 'checkTask',

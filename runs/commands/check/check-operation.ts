@@ -128,7 +128,7 @@ export const judgeOperation = (runner: Runner, task: LockTask, runs: CheckRuns):
   const verdicts = Object.fromEntries(guaranteesOf(operation).map((one) => [one, verdictOn(one)]))
   const doubts = ['held', 'violated'].includes(verdictOn('invariant'))
     ? whyFewJudged(examined, sum.guarantees.invariant?.counts, sum.runs, sum)
-    : [`invariant is ${verdictOn('invariant')} in the fresh runs`]
+    : [`invariant is ${verdictOn('invariant')} in the random runs`]
   const { leasesMs, keptKeysMs } = operation.observed
   return {
     verdicts,

@@ -13,7 +13,7 @@ import type { Unrepeatable } from '../fuzz/smallest.ts'
 import type { Recheck } from './recheck.ts'
 import type { LockRecord } from '../../files/record-file.ts'
 
-/** The fresh runs of a lock: those of `fuzz --seed <seed> --runs <runs>`. */
+/** The random runs of a lock: those of `fuzz --seed <seed> --runs <runs>`. */
 export interface Budget {
   readonly seed: number
   readonly runs: number
@@ -83,7 +83,7 @@ export interface Case {
   readonly files: readonly Rechecked[]
   /** The recorded verdict; undefined if there is none. */
   readonly recorded: VerdictName | undefined
-  /** The verdict from the counterexamples and the fresh runs together. */
+  /** The verdict from the counterexamples and the random runs together. */
   readonly now: VerdictName
   /** Whether a violation fails a check without recorded results. */
   readonly decides: boolean
@@ -91,20 +91,20 @@ export interface Case {
   readonly isClaimed: boolean
   /** Whether it decides, but was not tested. */
   readonly isDoubtful: boolean
-  /** The number of fresh runs that violated it. */
+  /** The number of random runs that violated it. */
   readonly violated: number
-  /** The first fresh run that violates it, after shrinking. Undefined if none does. */
+  /** The first random run that violates it, after shrinking. Undefined if none does. */
   readonly smallest: (() => Finding | Unrepeatable) | undefined
 }
 
-/** The recorded results of the lock, if any, and the fresh runs to compare with. */
+/** The recorded results of the lock, if any, and the random runs to compare with. */
 export interface CheckBasis {
   readonly record: LockRecord | undefined
   readonly budget: Budget
   readonly tokens: TokenChange | undefined
 }
 
-/** Whether the fresh runs are the same as in the record. */
+/** Whether the random runs are the same as in the record. */
 export const isSameBudget = (
   record: LockRecord,
   { seed, runs, parameters, service, effort }: Budget,
@@ -169,12 +169,12 @@ const ofVerdict = (one: Case, context: CheckBasis): readonly CheckDifference[] =
     if (record === undefined && !decides) return []
     const made = smallest()
     if ('unrepeatable' in made) return [difference('fails', guarantee, made.unrepeatable)]
-    const where = violated === 0 ? 'a systematic run' : `${violated} of ${budget.runs} fresh runs`
+    const where = violated === 0 ? 'a systematic run' : `${violated} of ${budget.runs} random runs`
     const message = `${was}, but violated in ${where}`
     return [difference('broken', guarantee, message, made)]
   }
   if (recorded === 'violated') {
-    const message = `${was}, but ${now} in ${budget.runs} fresh runs`
+    const message = `${was}, but ${now} in ${budget.runs} random runs`
     return [difference('no longer broken', guarantee, message)]
   }
   const isWanted =

@@ -1,4 +1,4 @@
-/** The defects and limits that a lock has now, from its recorded counterexamples, its fresh runs and its systematic runs. */
+/** The defects and limits that a lock has now, from its recorded counterexamples, its random runs and its systematic runs. */
 
 import type { GuaranteeName } from '#checkers'
 import { ENDING_NAMES } from '../../engine/endings/endings.ts'

@@ -33,7 +33,7 @@ export interface CheckRuns {
   readonly files: readonly Rechecked[]
   readonly sum: CampaignSum
   readonly examined: Examined
-  /** The plan of a fresh run. */
+  /** The plan of a random run. */
   readonly planOf: (run: number) => Plan
   readonly explain: (failure: FailingRun) => Finding | Unrepeatable
 }
@@ -41,7 +41,7 @@ export interface CheckRuns {
 /** The result for one lock. */
 export interface LockCheck extends Pick<LockTask, 'algorithm' | 'budget' | 'edits' | 'recordPath'> {
   readonly files: readonly Rechecked[]
-  /** The verdict on each guarantee, from the counterexamples and the fresh runs together. */
+  /** The verdict on each guarantee, from the counterexamples and the random runs together. */
   readonly verdicts: Readonly<Record<string, VerdictName>>
   /** The recorded verdicts; undefined if there are none. */
   readonly recorded: LockRecord['guarantees'] | undefined

@@ -126,7 +126,7 @@ export const differenceOfNew = (
   const { guarantee, ending } = made
   const what = `${ending && endingText(algorithm, ending)}${key === undefined ? '' : ` (${key})`}`
   const message = `${guarantee} is violated by a new ${isDefect(name) ? 'defect' : 'limit'}, ${name}: ${what}`
-  const news = `the record does not have this ${isDefect(name) ? 'defect' : 'limitation'}`
+  const news = `this ${isDefect(name) ? 'defect' : 'limitation'} is not in the recorded results`
   return { ...difference('broken', guarantee, message, made), news }
 }
 

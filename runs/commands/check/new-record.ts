@@ -106,7 +106,7 @@ export const updateOf = (
 ): LockUpdate => {
   const added = addedOf(cases, endings)
   const defaults = defaultsOf(runner.algorithm)
-  // A systematic run may violate a guarantee that none of the fresh runs did.
+  // A systematic run may violate a guarantee that none of the random runs did.
   const verdictOf = ({ guarantee, now }: Case): VerdictName =>
     added.some((one) => one.guarantee === guarantee) ? 'violated' : now
   return {

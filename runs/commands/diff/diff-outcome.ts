@@ -142,7 +142,7 @@ export const diffOutcome = (result: DiffResult): DiffOutcome => {
     ...gapsIn(result),
     ...(result.undecided.length === 0
       ? []
-      : [`the analysis of ${result.undecided.join(', ')} was cut off`]),
+      : [`the analysis of ${result.undecided.join(', ')} was stopped early`]),
     ...(result.stopped === 'interrupted' ? ['the comparison was interrupted'] : []),
   ]
   if (failuresOf(result, 'after').length > 0 || isWorseWithoutRun(result))

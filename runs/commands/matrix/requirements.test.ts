@@ -37,7 +37,7 @@ describe('highly available', () => {
 
   it('names the price of a replica', () => {
     expect(answerOf('redis-set-px', 'highly available')?.because).toContain(
-      'a replica can take over, but then exclusion/effect is violated',
+      'a replica can take over, but then the data is not safe',
     )
   })
 
@@ -84,7 +84,7 @@ it.each(['db-version', 'no-lock'])('%s lets everybody in, so nobody waits', (nam
 
 it('a guarantee that only faults violate is told from one that fails without them', () => {
   expect(answerOf('mysql-get-lock', 'fair')).toMatchObject({
-    ...said('no', 'held without faults, but is violated under failover'),
+    ...said('no', 'held in runs without faults, but not under this fault: failover'),
     heldWithoutFaults: true,
   })
   expect(answerOf('no-lock', 'one at a time')).not.toHaveProperty('heldWithoutFaults')

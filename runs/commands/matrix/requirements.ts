@@ -30,22 +30,29 @@ const testedIn = (cells: readonly Cell[]): string =>
     'run',
   )
 
+/** The name of most guarantees says what they mean. */
+const wordsOf = (guarantee: GuaranteeName) =>
+  guarantee === 'exclusion/effect'
+    ? { held: 'the data stayed safe', violated: 'the data is not safe' }
+    : { held: `${guarantee} held`, violated: `${guarantee} is violated` }
+
 /** The answer by the verdicts on a guarantee. `premise` says what else was true of the runs without faults. */
 const guaranteed = (guarantee: GuaranteeName, cells: readonly Cell[], premise = ''): Answer => {
   const own = cells.filter((cell) => cell.guarantee === guarantee && cell.runs > 0)
   const faults = own.filter(({ verdict }) => verdict === 'violated').map(({ fault }) => fault)
-  if (faults.includes('none')) return no(`${guarantee} is violated even without faults`)
+  const { held, violated } = wordsOf(guarantee)
+  if (faults.includes('none')) return no(`${violated} even without faults`)
   if (faults.length > 0) {
-    const violated = `is violated under ${faults.join(', ')}`
+    const under = `under ${faults.length === 1 ? 'this fault' : 'these faults'}: ${faults.join(', ')}`
     return own.some(({ fault, verdict }) => fault === 'none' && verdict === 'held')
       ? {
-          ...no(`${guarantee} held without faults${premise}, but ${violated}`),
+          ...no(`${held} in runs without faults${premise}, but not ${under}`),
           heldWithoutFaults: true,
         }
-      : no(`${guarantee} ${violated}`)
+      : no(`${violated} ${under}`)
   }
   if (own.some(({ verdict }) => verdict === 'held')) {
-    return { answer: 'yes', because: `${guarantee} held in the ${testedIn(own)} that tested it` }
+    return { answer: 'yes', because: `${held} in the ${testedIn(own)} that tested it` }
   }
   return own.length > 0 && own.every(({ verdict }) => verdict === 'not offered')
     ? { answer: 'not offered', because: 'the lock makes no such guarantee' }
@@ -54,7 +61,7 @@ const guaranteed = (guarantee: GuaranteeName, cells: readonly Cell[], premise = 
 
 const oneAtATime = (lock: LockSetup, cells: readonly Cell[], { longJobs }: LockCosts): Answer => {
   const { algorithm, parameters, holdMaxMs } = lock
-  const premise = holdMaxMs === Infinity ? '' : ' in jobs shorter than the lease'
+  const premise = holdMaxMs === Infinity ? '' : ' and with jobs shorter than the lease'
   const effect = guaranteed('exclusion/effect', cells, premise)
   const fencing = algorithm.fencing?.(parameters as never) ?? 'off'
   const checked = fencing === 'compare' ? 'compares versions' : 'checks fencing tokens'
@@ -114,7 +121,7 @@ const withReplica = (cells: readonly Cell[]): string => {
   )
   return violated.length === 0
     ? '; a replica can take over, see failover below'
-    : `; a replica can take over, but then ${violated.join(' and ')} ${violated.length === 1 ? 'is' : 'are'} violated in some runs`
+    : `; a replica can take over, but then ${violated.map((name) => wordsOf(name).violated).join(' and ')} in some runs`
 }
 
 const highlyAvailable = (

@@ -64,10 +64,10 @@ describe('new --ci', () => {
     const { folder, locksim } = project('file:l.tgz', { [workflow]: '# mine\n' })
     const { err, text } = await locksim('new --ci redis-blind-delete')
     expect(text).toContain(
-      'A green check accepts this defect, which you had better fix: - a request ends a lock that is not its own',
+      'The check passes despite this defect, which you should fix: - a request ends a lock that is not its own',
     )
     expect(text).toMatch(
-      /mutual exclusion violated, although claimed: [^;]*; a green check accepts that/,
+      /! mutual exclusion violated: .* The violations marked ! are recorded, so they do not fail the check/,
     )
     expect(text).toContain('locks.yml was there already')
     expect(err).toBe('')

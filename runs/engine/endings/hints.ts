@@ -5,10 +5,11 @@ export const HINTS = {
   waitUntilReady: 'while the connection is not ready, wait for it or refuse the lock',
   passErrorOn: 'pass an error of the work on, or take the lock again',
   heedRefusal: 'begin the work only after a reply which says that the lock was taken',
-  needMajority: 'go on only with a majority of all servers; count neither errors nor refusals',
+  needMajority:
+    'proceed only if a majority of all servers granted the lock; an error or a refusal is not a grant',
   newValue: 'make a new random owner value in each acquire',
   compareNewValue: 'make a new random owner value in each acquire, and put it into the condition',
-  keepValue: 'keep the owner value with its hold, not in a variable or a map that holds share',
+  keepValue: 'keep the owner value with its acquisition, not in a shared variable or map',
   correctComparison: 'correct its condition: it may act only if the stored owner is its own',
   checkInStatement: 'check and write in one step: repeat the condition in the WHERE of the write',
   checkInScript: 'check and write in one step: put both into one script',

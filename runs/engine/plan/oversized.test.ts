@@ -8,7 +8,7 @@ import { algorithmNamed } from './resolve.ts'
 describe('the warning that a run will be cut off', () => {
   it.each([{ clients: 10_000 }, { rounds: 1_000_000 }])('is given for %j', (request) => {
     expect(oversizedText(planFor(algorithmNamed('redis-set-px'), request) as Plan)).toContain(
-      'cut off at 2,000,000 events',
+      'stopped at 2,000,000 events',
     )
   })
 

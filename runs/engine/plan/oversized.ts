@@ -24,6 +24,6 @@ export const oversizedText = ({
     ((clients - 1) * lengthMs) / Math.max(1, workload.retryMs + network.latencyMs.maxMs)
   const events = clients * rounds * EVENTS_PER_HOLD + waiting
   return events > eventsMax && eventsMax >= SLOW_EVENTS
-    ? `${countOf(clients, 'client')} with ${countOf(rounds, 'round')} will probably be cut off at ${countOf(eventsMax, 'event')}, which can take minutes; use fewer, or raise eventsMax in the plan`
+    ? `${countOf(clients, 'client')} with ${countOf(rounds, 'round')} will probably be stopped at ${countOf(eventsMax, 'event')}, which can take minutes; use fewer, or raise eventsMax in the plan`
     : undefined
 }

@@ -181,7 +181,7 @@ describe('a run that was cut off at its limit of events', () => {
   it('is inconclusive for that reason alone, since the rest of the plan was never run', () => {
     expect(outcomeAt('event-budget')).toMatchObject({
       exitCode: 4,
-      cutOff: 'cut off at 1,500 ms',
+      cutOff: 'stopped early at 1,500 ms',
       whyInconclusive: ['the limit of 500 events was reached (eventsMax in the plan)'],
     })
   })

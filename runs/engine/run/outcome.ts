@@ -203,7 +203,7 @@ export const outcomeOf = (algorithm: Claims, ended: EndedRun, asked?: string): O
   return {
     ...outcome,
     exitCode: exitCodeOf(outcome),
-    ...(isCutOff ? { cutOff: `cut off at ${inMs(endedAtMs)}` } : {}),
+    ...(isCutOff ? { cutOff: `stopped early at ${inMs(endedAtMs)}` } : {}),
   }
 }
 

@@ -222,7 +222,7 @@ const longerLease: Candidates = ({ lock, plan, named }) => {
   if (ttl === undefined || plan.faults.length > 0) return []
   const { name, unitMs, ms } = ttl
   const value = (LONGER_TIMES * ms) / unitMs
-  const brief = 'renew, or a longer TTL'
+  const brief = 'renew or raise the TTL'
   const text = `${named.isOnlyRule ? '' : `${named.text}; or `}use a TTL that is longer than the longest work`
   return [withParameter({ name, value, text, brief })]
 }

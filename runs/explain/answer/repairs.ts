@@ -128,8 +128,8 @@ export const REPAIRS = {
   },
   // A session may take its advisory lock again, so jobs that get the same connection of a pool all have the lock.
   connectionPerHold: {
-    text: 'the jobs share a connection, or the variable that has it: take one for each hold (in pg: pool.connect(), not pool.query()), and keep it until the release',
-    brief: 'a connection for each hold',
+    text: 'the jobs share a connection, or the variable that has it: take one for each acquisition (in pg: pool.connect(), not pool.query()), and keep it until the release',
+    brief: 'a connection per holder',
   },
 } as const satisfies Readonly<Record<string, Repair>>
 
@@ -147,13 +147,13 @@ export const FENCED_RUN = {
 /** For a lock on independent servers. None of them sees every grant, so none can count the grants, as Kleppmann shows for Redlock. */
 export const useOtherLock = (name: string): Repair => ({
   text: `${name} has no fencing tokens; use a lock that has them, such as ${LOCKS_WITH_TOKENS.join(' or ')}, and let the store check them`,
-  brief: 'a lock with tokens',
+  brief: 'use a lock with tokens',
   kind: 'tokens',
   example: `npx locksim run ${FENCED_RUN.lock} --scenario ${FENCED_RUN.scenario} --seed ${FENCED_RUN.seed} --fencing ${FENCED_RUN.fencing}`,
 })
 
 /** The repair in brief for a lock that gives tokens already. */
-export const CHECK_TOKENS = 'check its tokens'
+export const CHECK_TOKENS = 'check fencing tokens'
 
 /** For a lock that gives tokens, or does so with these `settings`. Those of reads count, too: otherwise an old holder may still write between a read and a write of the new one. */
 export const checkTokens = (checksWrites: boolean, settings: readonly string[] = []): Repair => ({

@@ -69,7 +69,7 @@ const SITUATIONS: Readonly<Record<string, typeof lossText>> = {
 /** Whether the run behind an ending can add to its fixed sentence. */
 export const hasSituation = ({ way }: Ending): boolean => way === 'cut-off' || way in SITUATIONS
 
-/** The faults that a run needs besides those that its sentence names: `, with a partition`. */
+/** The faults that a run needs besides those that its sentence names: `, and there is a partition`. */
 const othersText = ({ faults }: Plan, { name }: Ending): string => {
   const kinds = new Set(
     faults
@@ -79,7 +79,7 @@ const othersText = ({ faults }: Plan, { name }: Ending): string => {
   const [kind] = kinds
   if (kind === undefined) return ''
   const isNoun = kinds.size === 1 && ['partition', 'pause', 'crash'].includes(kind)
-  return `, with ${isNoun ? `a ${kind}` : kinds.size === 1 ? 'another fault' : 'other faults'}`
+  return `, and there ${isNoun ? `is a ${kind}` : kinds.size === 1 ? 'is another fault' : 'are other faults'}`
 }
 
 /** The plan without needless faults, and without each wrong clock and lost disk that it does not need. */

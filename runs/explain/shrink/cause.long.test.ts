@@ -71,7 +71,7 @@ describe('the cause of a violation', () => {
     const plan = planScenario(scenarioNamed('late-reply'), lock, 0, { servers: 5 }) as Plan
     expect(causeOf(new Runner(lock), plan, 'exclusion/effect')).toBe(
       'the first message from redis-1 to client-1 after client-1 asked for the lock was delayed by 12 s; ' +
-        'the same happened with redis-2 and redis-3; then client-1 overwrote the value that client-2 had written',
+        'the same fault also hit redis-2 and redis-3; then client-1 overwrote the value that client-2 had written',
     )
   })
 
@@ -86,9 +86,9 @@ describe('the cause of a violation', () => {
     expect(cause).not.toContain('the same happened')
   })
 
-  /** "redis-1 crashed; the same happened with redis-2" names "redis-2 crashed". */
+  /** "redis-1 crashed; the same fault also hit redis-2" names "redis-2 crashed". */
   const isNamedAsTheSame = (cause: string, fault: string): boolean =>
-    [...cause.matchAll(/([^;]+); the same happened with ([^;]+)/g)].some(
+    [...cause.matchAll(/([^;]+); the same fault also hit ([^;]+)/g)].some(
       ([, first = '', others = '']) =>
         others
           .split(/, | and /)
@@ -179,7 +179,7 @@ describe('the faults of a counterexample', () => {
     ],
     ['redis crashed at the start', { kind: 'crash', node: 'redis', at: 0 }],
     [
-      'client-1 was partitioned from redis-1 and redis-2 for 50 ms from the start',
+      'client-1 was partitioned from redis-1 and redis-2 for the first 50 ms',
       { kind: 'partition', groups: [['client-1'], ['redis-1', 'redis-2']], at: 0, forMs: 50 },
     ],
     [

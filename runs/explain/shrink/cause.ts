@@ -118,7 +118,7 @@ const otherNodeOf = (fault: AnyFaultPlan, first: AnyFaultPlan, wordsOf: WordsOf)
 
 type WordsOf = (fault: AnyFaultPlan) => string
 
-/** Names only the nodes of faults that repeat the one before: "redis-1 crashed; the same happened with redis-2". */
+/** Names only the nodes of faults that repeat the one before: "redis-1 crashed; the same fault also hit redis-2". */
 const withoutRepetition = (
   faults: readonly AnyFaultPlan[],
   wordsOf: WordsOf,
@@ -132,7 +132,7 @@ const withoutRepetition = (
   }
   return groups.flatMap(({ first, others }) => [
     wordsOf(first),
-    ...(others.length === 0 ? [] : [`the same happened with ${listOf(others)}`]),
+    ...(others.length === 0 ? [] : [`the same fault also hit ${listOf(others)}`]),
   ])
 }
 
@@ -143,7 +143,7 @@ const prepares = (cut: AnyFaultPlan, fault: AnyFaultPlan, leaseMs: number): bool
   return rankOfEffect(fault) === 0 && cut.kind === 'partition' && isEarlier && forMs < leaseMs
 }
 
-/** The faults in words, the decisive ones first. */
+/** The faults in words, those that prepare the others first. */
 const faultClauses = (
   faults: readonly AnyFaultPlan[],
   leaseMs: number,
@@ -151,12 +151,7 @@ const faultClauses = (
 ): readonly string[] => {
   const preparing = faults.filter((cut) => faults.some((one) => prepares(cut, one, leaseMs)))
   const decisive = faults.filter((one) => !preparing.includes(one))
-  return [
-    ...withoutRepetition(decisive, wordsOf),
-    ...withoutRepetition(preparing, wordsOf).map((text, index) =>
-      index === 0 ? `earlier, ${text}` : text,
-    ),
-  ]
+  return [...withoutRepetition(preparing, wordsOf), ...withoutRepetition(decisive, wordsOf)]
 }
 
 const clausesOf = (
@@ -212,7 +207,9 @@ export const causeSentence = (cause: CauseAndHarm): string => {
   const { wrong, harm } = cause
   const last = wrong.at(-1)
   if (last === undefined)
-    return `${cause.hasNeedlessFaults ? 'even without its faults' : 'without any fault'}, ${harm}`
+    return cause.hasNeedlessFaults
+      ? `${harm}; this also happens without any fault`
+      : `without any fault, ${harm}`
   const [subject = ''] = last.split(' ')
   const isSame =
     isClient(subject) &&

@@ -15,6 +15,8 @@ type Ran = Pick<RunResult, 'plan' | 'landed' | 'setup'>
 /** "crash" alone would not say whose. */
 const nameOf = (fault: AnyFaultPlan, { setup }: Ran): string => {
   const { node }: FaultPlan = fault
+  // Beside "client pause", "suspension" would not say what is different.
+  if (fault.kind === 'suspend') return 'VM suspend'
   const noun = nounOf(fault)
   if (node === undefined || noun !== fault.kind || faultKinds[fault.kind].effect !== undefined)
     return noun

@@ -11,6 +11,7 @@ import type { Evidence } from '../../engine/requests/evidence.ts'
 import { withShortLists } from '../../engine/requests/nodes-text.ts'
 import type { Explanation } from '../answer/answer.ts'
 import type { RunAnswer, RunToAnswer, WithAnswer } from '../answer/run-answer.ts'
+import { explainedTitle } from './harm-words.ts'
 import { clashesWithoutRow } from './steps.ts'
 import { storyOf } from './story.ts'
 import type { Story } from './story.ts'
@@ -84,7 +85,7 @@ const remarksOn = (run: AnsweredRun, { guarantee, ending, cause, evidence }: Run
         ...(isCalm ? [calmRemark(run)] : []),
         ...unclaimedRemarks(run, guarantee, ending),
       ]
-    : [`This is a known limitation of such locks (${ending.name}).`]
+    : [`This is a known limitation of such locks, called "${ending.name}".`]
 }
 
 /** The beginnings of these faults, and the events at which the plan makes them begin. */
@@ -126,7 +127,7 @@ export const failureIn = (run: AnsweredRun, story: Story = storyOf(run)): Failur
   const { cause, sentence, ...explanation } = main
   const { guarantee, ending, evidence } = main
   const defect = evidence && ending?.breach?.text
-  const title = guarantee === 'invariant' ? 'its invariant' : titleOf(guarantee)
+  const title = guarantee === 'invariant' ? 'its invariant' : explainedTitle(titleOf(guarantee))
   const brief = (text: string): string => withShortLists(withShortTimes(text))
   const told = (setup.lock.peers && peerFailureIn(run, main)) ?? {
     headline: `${setup.lock.name} violates ${title}: ${brief(defect ?? sentence)}.`,

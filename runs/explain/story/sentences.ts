@@ -57,7 +57,7 @@ const revokedText = (event: Revoked, board: Board): string => {
     case 'session-ended':
       return `the session of ${client} ends`
     case 'lost':
-      return `the grant to ${client} is lost`
+      return `the lock service forgets that ${client} has the lock`
     case 'reassigned':
       return `the grant was for another job in the process of ${client}`
     case 'request':

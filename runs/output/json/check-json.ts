@@ -45,15 +45,15 @@ export const checkJsonSchema = v.object({
       algorithm: v.string(),
       /** Set if `--cache` has skipped the lock. The other fields are from its last check. */
       cached: v.exactOptional(v.literal(true)),
-      /** The first seed of the fresh runs. */
+      /** The first seed of the random runs. */
       seed: v.number(),
-      /** The number of fresh runs. */
+      /** The number of random runs. */
       runs: v.number(),
-      /** Parameters of the fresh runs that differ from the defaults. */
+      /** Parameters of the random runs that differ from the defaults. */
       parameters: v.record(v.string(), setting),
       /** What was stated about its servers with `--service`, now or when it was recorded. */
       service: v.record(v.string(), setting),
-      /** The verdicts of the fresh runs. */
+      /** The verdicts of the random runs. */
       verdicts: v.array(
         v.object({
           guarantee: v.string(),

@@ -80,8 +80,10 @@ const resultLine = (check: LockCheck, all: readonly string[], style: Style): str
   const name = printable(algorithm).padEnd(Math.max(...all.map(({ length }) => length)))
   // "0 counterexamples" would contradict the warning on a failure that is being recorded.
   const saved =
-    operation && files.length === 0 ? '' : `${countOf(files.length, 'counterexample')}, `
-  const tested = `${saved}${fixed}${countOf(budget.runs, 'fresh run')}${withStatedText(budget.service)}${accepted}`
+    (operation ?? update) && files.length === 0
+      ? ''
+      : `${countOf(files.length, 'counterexample')}, `
+  const tested = `${saved}${fixed}${countOf(budget.runs, 'random run')}${withStatedText(budget.service)}${accepted}`
   const violated = Object.keys(verdicts).filter((guarantee) => verdicts[guarantee] === 'violated')
   const skipped = check.isCached === true ? 'skipped (cached, inputs unchanged); ' : ''
   const first = `${check.needsUpdate === true ? 'its record needs --update; ' : ''}${skipped}`
@@ -126,7 +128,7 @@ const similarRun = ({ recheck, counterexample }: Rechecked): readonly string[] |
     : ['--plan', now, '--guarantee', counterexample.guarantee]
 }
 
-/** The command that shows a difference again: its counterexample, a similar plan, or the fresh runs of the lock. */
+/** The command that shows a difference again: its counterexample, a similar plan, or the random runs of the lock. */
 export const repeatCommand = (
   folder: string,
   { algorithm, files, budget: { seed, runs, effort, service } }: LockCheck,
@@ -192,7 +194,7 @@ const hintOf = (
   if (noun === 'operation' && kinds.has('untested'))
     return ['Too little was tested, so this cannot be recorded.']
   const advice = kinds.has('broken')
-    ? `Fix the ${noun}. Or accept these results: record them, and commit the files.`
+    ? `Fix the ${noun}. If the change is intended, record it and commit the files:`
     : 'If the change is intended, record it, and commit the files:'
   // The next check uses these parameters only if they are recorded.
   const asked = locks.find(
@@ -256,7 +258,7 @@ export const recordedLines = (check: LockCheck, style: Style): readonly string[]
   const profile = update?.record.profile
   const failing =
     operation === undefined
-      ? 'it gets a new defect, or violates what holds today'
+      ? 'it gets a new defect, or violates a guarantee that holds today'
       : 'its data go wrong, or its jobs get stuck, in a new way'
   return [
     ...indented(0, `${algorithm} is recorded: the check now fails if ${failing}.`, style),

@@ -118,10 +118,10 @@ describe('the line of a check', () => {
     checkLine({ ...check, ...fields }, ['my-lock'], { ...plainStyle, columns: 100 }).trimEnd()
 
   it('says that a lock held only where nothing was violated', () => {
-    expect(lineOf({})).toBe('✓  my-lock  held: 0 counterexamples, 5 fresh runs')
+    expect(lineOf({})).toBe('✓  my-lock  held: 0 counterexamples, 5 random runs')
     const verdicts = { ...check.verdicts, fairness: 'violated' } as const
     expect(lineOf({ verdicts })).toBe(
-      '~  my-lock  not documented, and violated: fairness; 0 counterexamples, 5 fresh runs',
+      '~  my-lock  not documented, and violated: fairness; 0 counterexamples, 5 random runs',
     )
     expect(lineOf({ verdicts, recorded: verdicts })).toContain('✓  my-lock  as recorded')
   })

@@ -29,7 +29,9 @@ const pageOf = (changes?: Partial<LockCosts>): string =>
   describeReport(described(changes), plainStyle).replaceAll(/\s+/g, ' ')
 
 it('says "not always" where only faults violate a guarantee, and keeps "no" in JSON', () => {
-  expect(pageOf()).toContain('one at a time not always: exclusion/effect held without faults')
+  expect(pageOf()).toContain(
+    'one at a time not always: the data stayed safe in runs without faults',
+  )
   expect(describeJson(described())).toMatchObject({
     requirements: expect.arrayContaining([
       expect.objectContaining({ requirement: 'one at a time', answer: 'no' }),

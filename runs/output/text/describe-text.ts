@@ -1,6 +1,6 @@
 /** A lock on one page: its row in the table of locks, its steps, documented guarantees, requirements and costs, when to use it, and how it fails. */
 
-import { countOf, inMs, roughly } from '#checkers'
+import { checkers, countOf, inMs, roughly } from '#checkers'
 import { cellsOf } from '../../commands/matrix/cells.ts'
 import type { CommitCosts, LockCosts } from '../../commands/matrix/costs.ts'
 import type { Description } from '../../commands/matrix/description.ts'
@@ -10,7 +10,9 @@ import { sparsePlan } from '../../engine/plan/sparse.ts'
 import { tableRowLines } from './table-row-text.ts'
 import { matrixConclusions } from './matrix-conclusions.ts'
 import { matrixOfLock } from './matrix-text.ts'
+import { namedHarm } from '../../explain/story/harm-words.ts'
 import { highlightsOf } from '../../explain/story/highlights.ts'
+import { capitalised } from '../../explain/story/wording.ts'
 import { storyText } from './story-text.ts'
 import { hanging, indented, pageOf } from './style.ts'
 import type { Style } from './style.ts'
@@ -27,6 +29,20 @@ const list = (items: readonly string[], style: Style): string[] =>
   items.flatMap((item) => hanging('  - ', item, style))
 
 const footnote = (text: string, style: Style): string[] => indented(2, text, style, style.paint.dim)
+
+/** What a documented guarantee means, with its condition, and below that its source. */
+const claimLines = (
+  { guarantee, from }: Description['row']['algorithm']['claims'][number],
+  style: Style,
+): string[] => {
+  const [source, condition] = from.split(/: (?=only if )/)
+  const meaning = checkers.find((one) => one.guarantee === guarantee)?.summary
+  const text = `${meaning ?? guarantee}${condition === undefined ? '' : `, but ${condition}`}`
+  return [
+    ...list([`${capitalised(text)}${meaning === undefined ? '' : ` (${guarantee})`}.`], style),
+    ...indented(4, `Source: ${source}`, style, style.paint.dim),
+  ]
+}
 
 const requirementLine = (one: Requirement, style: Style): string[] => {
   const { requirement, answer, because, heldWithoutFaults } = one
@@ -197,16 +213,17 @@ export const describeReport = (description: Description, style: Style): string =
   const section = (title: string, lines: readonly string[]): string =>
     pageOf([...indented(0, title, style, paint.strong), ...lines, ''])
   const steps = algorithm.steps ?? ['not documented']
-  const claims = algorithm.claims.map(({ guarantee, from }) => `${guarantee}: ${from}`)
+  const claims = algorithm.claims.flatMap((claim) => claimLines(claim, style))
+  const byClass = `Results for each class of injected fault${claims.length === 0 ? '' : ' (* marks a guarantee that the lock documents)'}:`
   const assumed = assumptionTexts(algorithm)
   return [
     section(algorithm.name, indented(2, algorithm.summary, style)),
     'exploration' in measured
       ? pageOf([...explorationLines(measured.exploration, style), ''])
       : section(
-          'What keeps the data safe (its row in the table of locks)',
+          'Does the data stay safe in these situations?',
           'skip' in table
-            ? indented(2, `It has no row, because ${table.skip}.`, style)
+            ? indented(2, `They were not tested, because ${table.skip}.`, style)
             : tableRowLines(table, style),
         ),
     section(
@@ -218,10 +235,10 @@ export const describeReport = (description: Description, style: Style): string =
       algorithm.sources.length === 0 ? ['  none'] : list(algorithm.sources, style),
     ),
     section('Documented guarantees', [
-      ...(claims.length === 0 ? ['  none'] : list(claims, style)),
+      ...(claims.length === 0 ? ['  none'] : claims),
       ...(assumed.length === 0
         ? []
-        : indented(2, `They assume that ${assumed.join(', and that ')}.`, style)),
+        : indented(2, `These guarantees assume that ${assumed.join(', and that ')}.`, style)),
     ]),
     ...('commitCosts' in measured
       ? [section('Costs', commitCostLines(measured.commitCosts, style))]
@@ -234,7 +251,8 @@ export const describeReport = (description: Description, style: Style): string =
       : []),
     section('When to use it', indented(2, algorithm.useWhen ?? 'Not documented.', style)),
     `${paint.strong('How it fails')}\n${matrixConclusions([row], style)}\n`,
-    `${matrixOfLock(row, style).split('\n').slice(1).join('\n')}\n`,
+    pageOf(indented(0, byClass, style, paint.dim)),
+    `${matrixOfLock(row, style, [], { inWords: true }).split('\n').slice(1).join('\n')}\n`,
     ...(simplest === undefined ? [] : [simplestText(simplest, style)]),
   ].join('')
 }
@@ -243,7 +261,7 @@ const simplestText = (
   { guarantee, under, story, command, plan }: NonNullable<Description['simplest']>,
   style: Style,
 ): string => {
-  const title = `Example: ${guarantee} under ${under}`
+  const title = `Example: a violation of ${namedHarm(guarantee)} under ${under}`
   // A clock that is wrong from the start has no row in the story.
   const clocks = clockWords(plan).flatMap((text) =>
     hanging(`  ${style.glyphs.fault} `, text, style),

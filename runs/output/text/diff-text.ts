@@ -53,7 +53,7 @@ const STOPPED = {
 export const plansText = ({ runs, stopped, preparedLeftOut, operations }: DiffResult): string =>
   operations
     ? `${countOf(operations.before.runs + operations.after.runs, 'systematic run')}, and ${countOf(runs, 'random run')} of each version${STOPPED[stopped]}`
-    : `${countOf(runs, 'plan')} with both versions${STOPPED[stopped]}${preparedLeftOut === 0 ? '' : `; ${countOf(preparedLeftOut, 'prepared plan')} left out`}`
+    : `${countOf(runs, 'plan')} run with both versions${STOPPED[stopped]}${preparedLeftOut === 0 ? '' : `; ${countOf(preparedLeftOut, 'more predefined plan')} not run`}`
 
 export const diffReport = (input: DiffTextInput, style: Style): string => {
   const { result, isUnchanged, repeat, full, failures } = input
@@ -66,13 +66,12 @@ export const diffReport = (input: DiffTextInput, style: Style): string => {
   const others = result.operations === undefined ? rest : []
   const counts = [
     plansText(result),
-    ...(shared.length === 0
-      ? []
-      : [`violated by both: ${listed([...new Set(shared.map(titleOf))])}`]),
+    ...(shared.length === 0 ? [] : [`both violate ${listed([...new Set(shared.map(titleOf))])}`]),
   ].join('; ')
   const lineOf = (one: FoundDifference): string =>
-    (one.failing === 'after' ? failures.get(one)?.headline : undefined) ??
-    withShortTimes(differenceText(result, one))
+    one.failing === 'after'
+      ? (failures.get(one)?.headline ?? withShortTimes(differenceText(result, one)))
+      : `only ${input.names.before} failed like this: ${withShortTimes(differenceText(result, one))}`
   const listLines = (title: string, differences: readonly FoundDifference[]) =>
     differences.length === 0 || full
       ? []

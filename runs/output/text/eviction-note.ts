@@ -1,7 +1,7 @@
 /** The line of a report that says which eviction policy it assumes. */
 
 import type { AnsweredCampaign } from '../../commands/fuzz/fuzz-outcome.ts'
-import { hasUnknownPolicy, NO_EVICTION } from '../../engine/plan/eviction-policy.ts'
+import { hasUnknownPolicy } from '../../engine/plan/eviction-policy.ts'
 
 /** Empty with a stated policy, or with the fault `evict`. */
 export const evictionNotes = ({
@@ -10,5 +10,5 @@ export const evictionNotes = ({
   coverage,
 }: AnsweredCampaign): readonly string[] =>
   hasUnknownPolicy(algorithm, answer.assumed.service) && coverage.landed.evict.planned === 0
-    ? [`assumes maxmemory-policy ${NO_EVICTION}; if not, add --service eviction=<policy>`]
+    ? ['assumes Redis never evicts keys; if yours does, add --service eviction=<policy>']
     : []

@@ -15,13 +15,13 @@ import { capitalised } from '../../explain/story/wording.ts'
 type Size = SizesSearched['sizes'][number]
 
 const HARM_WORDS = {
-  exclusion: 'two nodes inside',
+  exclusion: 'two lock holders',
   invariant: 'a handler or the invariant fails',
   deadlock: 'deadlock',
 } as const
 
 const sizeText = ({ nodes, entries }: Size): string =>
-  `${nodes} nodes × ${countOf(entries, 'entry', 'entries')}`
+  `${nodes} nodes × ${countOf(entries, 'acquisition')}`
 
 /** The complete sizes that no other complete one contains. */
 const largestComplete = ({ sizes }: SizesSearched): readonly Size[] => {
@@ -39,7 +39,10 @@ export const outcomeWithout = (
   const [worst] = searched.found
   if (worst !== undefined) {
     const harm = HARM_WORDS[worst.harm]
-    return { harm, text: `${harm}, after ${countOf(worst.steps, 'step')} of ${worst.nodes} nodes` }
+    return {
+      harm,
+      text: `${harm} (found with ${worst.nodes} nodes in ${countOf(worst.steps, 'step')})`,
+    }
   }
   const covered =
     searched.hasTimers || searched.unconfirmed.length > 0 ? [] : largestComplete(searched)
@@ -56,12 +59,12 @@ const assumptionText = ({ faults, assumptions }: ExplorationSummary, fault: Peer
 const endText = ({ endedBy, effort }: ExplorationSummary): readonly string[] => {
   const more =
     effort < EFFORT_MAX
-      ? `; --effort ${Math.min(5 * Math.max(1, effort), EFFORT_MAX)} goes further`
+      ? `; --effort ${Math.min(5 * Math.max(1, effort), EFFORT_MAX)} searches further`
       : ''
   return {
     sizes: [],
     found: ['The search ended at its first defect.'],
-    budget: [`Its budget ended there${more}.`],
+    budget: [`The search used up its budget${more}.`],
     memory: [`The search ended at its memory limit of ${MEMORY_MAX_MB} MB.`],
     time: ['The search ended because the time was up.'],
   }[endedBy]
@@ -80,8 +83,10 @@ interface Section {
 
 const statesText = (size: Size | undefined): string =>
   size === undefined
-    ? 'not begun'
-    : `${size.isComplete ? 'all' : 'cut off at'} ${numeral(size.states)}`
+    ? 'not searched'
+    : size.isComplete
+      ? `all ${countOf(size.states, 'state')}`
+      : `stopped at ${numeral(size.states)}`
 
 const WITH_FAULT: Readonly<Record<PeerFault, string>> = {
   reorder: 'on unordered channels',
@@ -103,8 +108,8 @@ const coverageSection = (exploration: ExplorationSummary): Section => {
     [...new Set(sizes.map((one) => one[field]))].toSorted((one, other) => one - other),
   ) as [number[], number[]]
   return {
-    title: `States of the exhaustive search, ${[channels, ...(once.length > 0 ? [once.join(' or ')] : [])].join(', ')}`,
-    head: ['', ...entries.map((count) => `${countOf(count, 'entry', 'entries')} each`)],
+    title: `States that the exhaustive search visited, ${[channels, ...(once.length > 0 ? [once.join(' or ')] : [])].join(', ')}`,
+    head: ['', ...entries.map((count) => `${countOf(count, 'acquisition')} each`)],
     rows: counts.map((nodes) => [
       `${nodes} nodes`,
       ...entries.map((count) =>
@@ -127,7 +132,7 @@ const LOADS = {
 } as const
 
 const messagesSection = ({ messagesPerEntry: counts }: ExplorationSummary): Section => {
-  const title = 'Messages per entry'
+  const title = 'Messages per acquisition'
   if (counts.every(({ alone, inTurn, contended }) => alone === inTurn && alone === contended)) {
     const texts = counts.map(({ nodes, alone }) => `${messagesText(alone)} with ${nodes} nodes`)
     return { title, rows: [[texts.join(', ')]] }
@@ -152,7 +157,12 @@ const explorationSections = (exploration: ExplorationSummary): readonly Section[
     coverageSection(exploration),
     ...(exploration.assumptions.length === 0
       ? []
-      : [{ title: 'Its assumptions (a fault that it does not tolerate is no defect)', rows }]),
+      : [
+          {
+            title: 'Effect of each fault (a defect only if the algorithm claims to tolerate it)',
+            rows,
+          },
+        ]),
     ...(exploration.messagesPerEntry.length === 0 ? [] : [messagesSection(exploration)]),
   ]
 }

@@ -63,7 +63,7 @@ export const acceptingTexts = (result: AnsweredCampaign): readonly string[] => {
     return []
   const missing = LIMITS.filter((name) => open.some(({ ending }) => ending?.name === name))
   const names = LIMITS.filter((name) => missing.includes(name) || accepts.includes(name))
-  const why = `Exit code 1, because of ${accepts.length === 0 ? 'these limitations' : listOf(missing)}. To accept them, add`
+  const why = `Exit code 1, because of ${accepts.length === 0 ? 'the limitations marked !' : listOf(missing)}. To accept them, add`
   if (isTrusted(algorithm)) return [`${why}:`, `--accept ${names.join(',')}`]
   const place = isRealCode(algorithm) ? 'the export `locksim` of the module' : 'the model'
   return [

@@ -176,9 +176,10 @@ const excuseFor = (result: AnsweredCampaign, guarantee: string): string | undefi
   )
     return undefined
   const own = answer.findings.filter((one) => one.guarantee === guarantee && isViolation(one))
-  if (own.length > 0 && own.every((one) => isAccepted(result, one))) return 'you accept its causes'
+  if (own.length > 0 && own.every((one) => isAccepted(result, one)))
+    return 'it is caused by limitations that you accept'
   return result.stopped === 'found'
-    ? 'the search ended before it found out why'
+    ? 'the search stopped early, so the cause was not analysed'
     : 'only in systematic runs that do not count for the exit code, such as very long jobs'
 }
 
@@ -276,16 +277,17 @@ const STOPPED = {
 /** How many runs there were, why they ended, and in how many of them clients competed. */
 export const runsText = (
   { runs, examination, answer, coverage, stopped }: AnsweredCampaign,
-  detail = coverage.verdicts.agreement
-    ? ''
-    : `clients competed in ${share(coverage.contended, runs)} of those`,
+  detail?: string,
 ): string => {
   const fixed = countOf(examination.runs, 'systematic run')
   const end = `${withStatedText(answer.assumed.service)}${STOPPED[stopped]}`
   if (runs === 0 && examination.runs > 0) return `${fixed}${end}`
   const all =
     examination.runs === 0 ? countOf(runs, 'run') : `${fixed} and ${countOf(runs, 'random run')}`
-  return `${all}${end}${detail && `; ${detail}`}`
+  if (detail !== undefined) return `${all}${end}; ${detail}`
+  return coverage.verdicts.agreement
+    ? `${all}${end}`
+    : `${all}${end} (${share(coverage.contended, runs)} with competing clients)`
 }
 
 /** That the code of the lock ended its own process: no guarantee covers it, but the job is gone. */

@@ -18,7 +18,7 @@ const leaseText = ({ finding: { leaseMs } }: PauseAnswer): string =>
   leaseMs === Infinity ? 'no lease is known' : `lease ${spokenDuration(leaseMs)}`
 
 const effortText = ({ finding, runs }: PauseAnswer, { clients }: PausedOperation): string =>
-  `${countOf(finding.moments, 'moment')}, up to ${clients} jobs at once, ${countOf(runs, 'run')}; each message takes ${inMs(LATENCY_MS)}`
+  `${countOf(runs, 'run')} with up to ${clients} jobs at once, pausing at ${countOf(finding.moments, 'point')} of the code; each message takes ${inMs(LATENCY_MS)}`
 
 const momentText = ({ job, request, to, isSent }: PausedJob): string =>
   `right ${isSent ? 'after' : 'before'} job ${job} sends to ${to}: ${request}`
@@ -42,10 +42,11 @@ const failedWords = (
   const [noun, failure] = [pauseNoun(answer), failureText(answer, shown)]
   const ofRace = { more: `for the cause and a fix: ${commandLine(['fuzz', answer.reference])}` }
   const ofLongPause = {
-    less:
+    tried:
       untested === undefined
-        ? `no shorter ${noun} did; ${effortText(answer, operation)}`
-        : `a shorter ${noun} may do, too: ${untested}`,
+        ? `no shorter ${noun} made it fail in ${effortText(answer, operation)}`
+        : undefined,
+    but: untested && `a shorter ${noun} may make it fail too: ${untested}`,
     note: operation.acceptsLate
       ? 'the module accepts this (late), so fuzz does not fail for it'
       : undefined,

@@ -68,7 +68,7 @@ export const whenText = (finding: PauseFinding, { action, harm, plan }: Breaking
 
 /** How much was run. */
 export const triedText = ({ finding, runs }: PauseAnswer): string =>
-  `${countOf(finding.moments, 'moment')}, ${countOf(runs, 'run')}; each message takes ${inMs(LATENCY_MS)}`
+  `${countOf(runs, 'run')}, pausing the client at ${countOf(finding.moments, 'point')} of its code; each message takes ${inMs(LATENCY_MS)}`
 
 const STORE_CHECKS = {
   off: undefined,
@@ -111,10 +111,11 @@ export const violatedWords = (answer: PauseAnswer, shortest: BreakingPause): Lim
       when: whenText(finding, shortest),
       why: givenUpText(answer, shortest),
       store,
-      less:
+      tried:
         finding.untested === undefined
-          ? `no shorter ${noun} did; ${triedText(answer)}`
-          : `a shorter ${noun} may do, too: ${finding.untested}`,
+          ? `no shorter ${noun} broke it in ${triedText(answer)}`
+          : undefined,
+      note: finding.untested && `a shorter ${noun} may break it too: ${finding.untested}`,
     },
     shown: shortest,
   }

@@ -54,7 +54,7 @@ export const renewingTexts = (lock: AnyAlgorithm): readonly string[] => {
   return [`If the lock is meant to renew, state ${setting}.`]
 }
 
-const NO_TOKENS = 'Mails and payments need an idempotency key'
+const NO_TOKENS = 'For emails and payments, use an idempotency key'
 
 /** What the repair with tokens means, for somebody who has not read the manual. */
 const tokensText = ({ kind, options, brief, text, example }: Repair, docs: string): string => {
@@ -64,7 +64,7 @@ const tokensText = ({ kind, options, brief, text, example }: Repair, docs: strin
   if (options !== undefined && brief !== CHECK_TOKENS)
     return `This lock gives no fencing tokens. ${options} adds them, and lets the store refuse old ones. ${NO_TOKENS}: ${docs}guides/fencing.md`
   if (options !== undefined)
-    return `The simulated data store ignored the fencing tokens of the lock. ${options} lets it refuse old ones, as yours must. ${NO_TOKENS}: ${docs}guides/fencing.md`
+    return `Your data store must reject old fencing tokens. To simulate that, add ${options}. ${NO_TOKENS}: ${docs}guides/fencing.md`
   const own =
     kind === 'own-connection'
       ? 'Writes on the connection that has the lock are safe, unless the database loses commits. '
@@ -82,8 +82,10 @@ const noteLines = (
   const repairs = limits.flatMap(({ repair }) => (repair && !repair.isOnlyRule ? repair : []))
   const tokens = repairs.find(({ kind }) => kind !== undefined)
   const named = repairs.filter(isOnlyNamed).map(({ brief }) => printable(brief))
-  const prices = repairs.flatMap(({ brief, options = brief, price }) =>
-    price === undefined ? [] : `${options} has a price: ${price}.`,
+  const prices = repairs.flatMap(({ brief, options, price }) =>
+    price === undefined
+      ? []
+      : `The fix "${brief}"${options === undefined ? '' : ` (${options})`} has a price: ${price}.`,
   )
   const note = (text: string): readonly string[] => indented(2, text, style, style.paint.dim)
   return [

@@ -5,7 +5,7 @@ import { membersOf, titleOf } from '#checkers'
 import type { GroupName } from '#checkers'
 import { listed, wrap } from '../../engine/plan/wrap.ts'
 import { signed, signOf, VERDICT_WORDS } from '../verdict-signs.ts'
-import { harmWords } from './harm-words.ts'
+import { harmWords } from '../../explain/story/harm-words.ts'
 import { hanging } from './style.ts'
 import type { Style } from './style.ts'
 import type { RanRow } from './table.ts'
@@ -43,7 +43,7 @@ const stacked = (row: RanRow, style: Style): readonly string[] => {
 }
 
 export const mainLocksTable = (rows: readonly RanRow[], style: Style): readonly string[] => {
-  const head = ['', FAULTS_HEAD, ...GROUPS.map(titleOf)]
+  const head = ['typical locks', FAULTS_HEAD, ...GROUPS.map(titleOf)]
   const cells = rows.map((row) => [
     row.algorithm.name,
     faultsText(row),

@@ -10,6 +10,7 @@ import type { Sign } from '../verdict-signs.ts'
 import { listed } from '../../engine/plan/wrap.ts'
 import type { LockFacts } from '../../explain/answer/lock-facts.ts'
 import type { UntestedRule } from '../../explain/examine/examined.ts'
+import { harmWords } from '../../explain/story/harm-words.ts'
 import { hanging, indented, pageOf, scrolls } from './style.ts'
 import type { Style } from './style.ts'
 import { withPeerNames } from '../../engine/plan/peer-names.ts'
@@ -22,6 +23,8 @@ interface JudgedGuarantee {
   readonly why?: string | undefined
   /** For a violation: what to say instead of whether the lock claims it. */
   readonly excuse?: string | undefined
+  /** Set if a record accepts the violation. The record does not say whether the assumptions of the lock were met. */
+  readonly isRecorded?: boolean
   /** Set if it is violated only by known limitations, or without harm to the data. */
   readonly isLimited?: boolean
   /** Set if peers have violated it under a fault that they do not claim to tolerate. */
@@ -91,6 +94,7 @@ const inOwnWords = ({ permits, isQueue, peers }: LockFacts, text: string): strin
   if (isQueue === true)
     return text
       .replace(/two clients (?:held the lock|worked)/, 'two workers ran one job')
+      .replace('two clients’', 'two workers’')
       .replace('one holder at a time', 'one worker per job at a time')
       .replace('a free lock was granted', 'a waiting job was started')
       .replace('nobody got the lock', 'no worker got a waiting job')
@@ -108,8 +112,8 @@ const STORE_CHECKS: Readonly<Record<Fencing, string>> = {
   all: ', and the store accepted no stale operation',
 }
 
-const invariantFailure = ({ isLimited, excuse }: JudgedGuarantee): string =>
-  isLimited === true && excuse === undefined
+const invariantFailure = ({ isLimited, excuse, isRecorded }: JudgedGuarantee): string =>
+  isLimited === true && excuse === undefined && isRecorded !== true
     ? 'it was false, but only in runs with a known limitation'
     : 'it was false after a step of a server'
 
@@ -122,6 +126,11 @@ const whatHappened = (input: MainVerdictsInput, name: string, worst: JudgedGuara
     if (name === 'invariant' && lock.kind === 'lock') return why ?? invariantFailure(worst)
     if (lock.allowsMisses === true && worst.dueWork === 'twice') return 'due work was done twice'
     if (worst.endsProcess === true) return 'the lock ended its own process'
+    const hadTwoHolders = verdicts.some(
+      (one) => one.guarantee === 'exclusion/belief' && one.verdict === 'violated',
+    )
+    // Otherwise the first client may have crashed or finished, and only its request came late.
+    if (guarantee === 'exclusion/effect' && hadTwoHolders) return 'two clients worked at once'
     const isSafe =
       guarantee === 'exclusion/belief' &&
       verdicts.some((one) => one.guarantee === 'exclusion/effect' && one.verdict === 'held') &&
@@ -155,7 +164,7 @@ const partlyClaimed = (
   const isKept =
     worst.verdict === 'violated' &&
     verdicts.some((one) => one.guarantee === weaker && one.verdict === 'held')
-  return `the lock only claims that ${WEAKER[weaker]}${isKept ? ', which held' : ''}`
+  return `the lock ${isKept ? 'kept only its' : 'makes only the'} weaker claim that ${WEAKER[weaker]}`
 }
 
 /** What a claimed guarantee lacks, if it was not tested. */
@@ -180,6 +189,7 @@ const sentenceOn = (
   const subject = lock.kind === 'protocol' ? 'the protocol' : 'the lock'
   const claims = membersOf(name).some((one) => isClaimed(lock, one))
   const after = excuse === undefined ? '' : `; ${excuse}`
+  if (worst.isRecorded === true) return `${word}${what}`
   if (worst.isOutsideAssumptions === true) return `${word}, but outside its assumptions${what}`
   if (verdict === 'violated' && lock.allowsMisses === true && worst.dueWork === 'missed')
     return `${word}: due work was missed; the lock only claims that none is done twice${after}`
@@ -188,14 +198,19 @@ const sentenceOn = (
     return `${word}, but outside its assumptions${what}; ${subject} assumes that ${broken.join(', and that ')}${after}`
   if (lock.kind === 'operation' || name === 'invariant' || (verdict === 'not offered' && !claims))
     return `${word}${what}${after}`
+  if (verdict === 'untested' || verdict === 'inconclusive')
+    return `${word}${what}${after}${claims ? howToTest(worst) : ''}`
   // The causes of two holders have a list of their own.
   const cause = worst.cause === undefined || name === 'mutual-exclusion' ? '' : ` (${worst.cause})`
   if (claims)
     return `${word}, ${verdict === 'held' ? `as ${subject} claims` : 'although claimed'}${what}${cause}${after}${howToTest(worst)}`
   const partly = partlyClaimed(input, name, worst)
   if (partly !== undefined) return `${word}${what}; ${partly}${after}`
+  if (decides && isAsked(worst.guarantee, input.asked))
+    return `${word}${what}; the lock does not claim this guarantee, but you asked for it`
+  if (decides && lock.claims.length === 0) return `${word}${what}`
   if (decides)
-    return `${word}${what}; not claimed, but ${isAsked(worst.guarantee, input.asked) ? 'you asked for it' : 'it counts for the exit code'}`
+    return `${word}${what}; ${subject} does not claim this guarantee, but locksim requires it`
   return `${word}, ${verdict === 'held' ? 'though' : 'but'} not claimed${what}${after}`
 }
 
@@ -212,7 +227,7 @@ const rowOf = (input: MainVerdictsInput, name: string, title: string): readonly 
   const decides = input.broken.some(({ guarantee }) => isAsked(guarantee, name))
   const isViolated = worst.verdict === 'violated'
   const sign =
-    isViolated && !decides && !worst.excuse
+    isViolated && !decides && !worst.excuse && worst.isRecorded !== true
       ? 'aside'
       : isViolated && worst.isLimited
         ? 'limited'
@@ -229,8 +244,8 @@ const sharedRow = (
 ): readonly VerdictRow[] =>
   rows.slice(0, 1).map((first) => ({
     ...first,
-    title: 'finer checks',
-    text: `violated, but not claimed: ${listed(rows.map(({ title }) => title))}${excuse === undefined ? '' : `; ${excuse}`}`,
+    title: 'other checks',
+    text: `violated, but not claimed: ${listed(rows.map(({ title }) => harmWords(title)))}${excuse === undefined ? '' : `; ${excuse}`}`,
   }))
 
 /** The main verdicts, and each finer one that is violated, asked for, or untested although it is claimed or required. */

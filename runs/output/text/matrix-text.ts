@@ -12,6 +12,7 @@ import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
 import { aboutOf, signed, signLegend, signOf, signOfLock } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
 import type { SignTable } from './sign-table.ts'
+import { harmWords } from '../../explain/story/harm-words.ts'
 import { hanging, indented, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 import { starred } from './verdict-lines.ts'
@@ -91,7 +92,7 @@ const failuresOf = (
 
 /** Why the rows of a matrix must not be compared. */
 export const NO_RANKING =
-  'The rows are no ranking, because each lock is searched with work and faults that fit it. For example, only a lock that renews its lease gets jobs that outlast it, and no partition cuts off the store.'
+  'Do not read the rows as a ranking, because each lock gets jobs and faults that fit it. For example, only a lock that renews its lease gets jobs that outlast it, and no partition cuts off the store.'
 
 /** The meaning of the signs in a matrix of several locks, and the number of runs. */
 export const matrixLegend = (rows: readonly MatrixRow[], style: Style): string => {
@@ -110,8 +111,8 @@ export const matrixNotes = (
 ): string => {
   const failures = rows.flatMap((row) => failuresOf(row, style, asked))
   const notes = [
-    `${NO_RANKING} To compare locks, use \`describe\`, which puts each to the same tests.`,
-    'For the guarantee and a counterexample, name one lock or use --format markdown.',
+    `${NO_RANKING} To compare locks, use \`describe\`, which runs the same tests on each.`,
+    'To see which guarantee failed, and a run that shows it, run `matrix` with a single lock or add --format markdown.',
   ]
   return pageOf([
     ...notes.flatMap((note) => indented(0, note, style, style.paint.dim)),
@@ -120,20 +121,32 @@ export const matrixNotes = (
 }
 
 /** How many of the runs violated the guarantee. */
-const frequencyOf = ({ guarantee, violated, runs, byRecordedSeed, example }: Cell): string => {
-  const share = `${guarantee} in ${numeral(violated)} of ${countOf(runs, 'run')}`
+const frequencyOf = (
+  { guarantee, violated, runs, byRecordedSeed, example }: Cell,
+  inWords: boolean,
+): string => {
+  const what = inWords ? harmWords(guarantee) : guarantee
+  const share = `${what} in ${numeral(violated)} of ${countOf(runs, 'run')}`
   if (byRecordedSeed) return `${share}, but with a recorded seed:`
-  return violated === 0 && example !== undefined ? `${share}, but in this one:` : `${share}, e.g.`
+  return violated === 0 && example !== undefined
+    ? `${what}: no random run showed it, but this run does:`
+    : `${share}, e.g.`
 }
+
+const star = (algorithm: AnyAlgorithm, guarantee: string): string =>
+  isClaimed(algorithm, guarantee) ? ' *' : ''
 
 /** What one class of faults did to the guarantees, a clause for each sign. */
 const resultsOf = (
   algorithm: AnyAlgorithm,
   { result, skip }: Campaign,
   cells: readonly Cell[],
+  inWords: boolean,
 ): readonly (readonly [Sign, string])[] => {
   const names = (some: readonly Cell[]): string =>
     listed(some.map(({ guarantee }) => starred(algorithm, guarantee)))
+  const harms = (some: readonly Cell[]): string =>
+    listed(some.map(({ guarantee }) => `${harmWords(guarantee)}${star(algorithm, guarantee)}`))
   const violated = cells.filter(({ verdict }) => verdict === 'violated')
   if (result === undefined && violated.length === 0) return [['skipped', `cannot happen: ${skip}`]]
   const ofKinds = [false, true].flatMap((isStuck) => {
@@ -147,7 +160,10 @@ const resultsOf = (
     const claimed = own.filter(({ guarantee }) => isClaimed(algorithm, guarantee))
     const isOutside = claimed.length > 0 && claimed.every((cell) => cell.isOutsideAssumptions)
     return [
-      [sign, `violated${isOutside ? ', outside its assumptions' : ''}: ${names(own)}`] as const,
+      [
+        sign,
+        `violated${isOutside ? ', outside its assumptions' : ''}: ${(inWords ? harms : names)(own)}`,
+      ] as const,
     ]
   })
   const unsure = cells.filter((cell) => cell.decides && signOf(cell, true) === 'unsure')
@@ -158,8 +174,12 @@ const resultsOf = (
   ].toSorted(([one], [other]) => Number(one === 'good') - Number(other === 'good'))
 }
 
+const SCOPES = ['tested', 'tested under some faults', 'untested', 'not offered'] as const
+
+type Scopes = readonly (readonly [(typeof SCOPES)[number], readonly string[]])[]
+
 /** Which guarantees the lines of the classes are about: each is tested under all classes, under some, or under none. */
-const scopeOf = ({ algorithm }: MatrixRow, cells: readonly Cell[]): readonly string[] => {
+const scopesOf = (cells: readonly Cell[]): Scopes => {
   const ran = cells.filter(({ runs, verdict }) => runs > 0 || verdict === 'violated')
   const groupOf = (guarantee: string): string => {
     const own = ran.filter((cell) => cell.guarantee === guarantee)
@@ -169,11 +189,41 @@ const scopeOf = ({ algorithm }: MatrixRow, cells: readonly Cell[]): readonly str
     return own.every(({ verdict }) => verdict === 'not offered') ? 'not offered' : 'untested'
   }
   const guarantees = [...new Set(ran.map(({ guarantee }) => guarantee))]
-  return ['tested', 'tested under some faults', 'untested', 'not offered'].flatMap((group) => {
-    const own = guarantees.filter((guarantee) => groupOf(guarantee) === group)
-    const names = own.map((guarantee) => starred(algorithm, guarantee))
-    return own.length === 0 ? [] : [`${group}: ${listed(names)}`]
-  })
+  return SCOPES.map(
+    (scope) => [scope, guarantees.filter((guarantee) => groupOf(guarantee) === scope)] as const,
+  ).filter(([, own]) => own.length > 0)
+}
+
+const scopeLines = (algorithm: AnyAlgorithm, scopes: Scopes, style: Style): readonly string[] =>
+  scopes.flatMap(([scope, own]) =>
+    indented(
+      0,
+      `${scope}: ${listed(own.map((one) => starred(algorithm, one)))}`,
+      style,
+      style.paint.dim,
+    ),
+  )
+
+const GUARANTEE_COLUMNS = 22
+
+/** The same with a line for each guarantee, which names the harm that stands for it in the results. */
+const harmLines = (algorithm: AnyAlgorithm, scopes: Scopes, style: Style): readonly string[] => {
+  const { dim } = style.paint
+  return [
+    ...indented(0, 'The guarantees, each with the harm if it is violated:', style, dim),
+    ...scopes.flatMap(([scope, own]) =>
+      scope === 'not offered'
+        ? indented(2, `The lock does not offer these: ${listed(own)}`, style, dim)
+        : own.flatMap((one) =>
+            hanging(
+              dim(`  ${starred(algorithm, one).padEnd(GUARANTEE_COLUMNS)}`),
+              `${harmWords(one)}${scope === 'tested' ? '' : ` (${scope})`}`,
+              style,
+              dim,
+            ),
+          ),
+    ),
+  ]
 }
 
 /** What the names of the classes leave out, for this lock. */
@@ -188,7 +238,7 @@ const classNotes = ({ algorithm }: MatrixRow, cells: readonly Cell[]): readonly 
       'client-crash includes a loss of power, which the server does not notice for a long time.',
     servers.length > 1 && 'One server crashes at a time.',
     groups.some(({ service }) => service === 'redis') &&
-      'In server-crash, Redis keeps its data (appendfsync always); server-loss is a restart without them.',
+      'In server-crash, Redis keeps its data (appendfsync always); server-loss is a restart without the data.',
     (algorithm.fencing?.(parameters as never) ?? 'off') !== 'off' &&
       'In these runs the store refuses stale writes.',
   ].filter((note) => note !== false)
@@ -201,11 +251,12 @@ const ONLY_RANDOM =
 /** With less room beside the names of the classes, each result begins below its name. */
 const RESULT_COLUMNS_MIN = 36
 
-/** One lock in full: for each class, the guarantees that it violates, and a run that shows it. */
+/** One lock in full: for each class, the guarantees that it violates, and a run that shows it. `inWords` names the harm instead of each guarantee. */
 export const matrixOfLock = (
   row: MatrixRow,
   style: Style,
   asked: readonly string[] = [],
+  { inWords = false } = {},
 ): string => {
   const { paint } = style
   const { algorithm, campaigns } = row
@@ -218,7 +269,7 @@ export const matrixOfLock = (
   const lines = campaigns.flatMap((campaign) => {
     const { name } = campaign.fault
     const own = cells.filter(({ fault }) => fault === name)
-    const results = resultsOf(algorithm, campaign, own).flatMap(([sign, text], index) => {
+    const results = resultsOf(algorithm, campaign, own, inWords).flatMap(([sign, text], index) => {
       const lead = (index === 0 && !isNarrow ? name : '').padEnd(indent)
       signs.push(sign)
       return hanging(`${lead}${signed(sign, style)} `, text, style)
@@ -230,7 +281,7 @@ export const matrixOfLock = (
       ...(example === undefined
         ? []
         : [
-            ...indented(indent + 2, frequencyOf(example.cell), style, paint.dim),
+            ...indented(indent + 2, frequencyOf(example.cell, inWords), style, paint.dim),
             ' '.repeat(Math.max(2, Math.min(indent + 2, style.columns - example.line.length))) +
               paint.dim(example.line),
           ]),
@@ -243,18 +294,21 @@ export const matrixOfLock = (
   )
   const claims = algorithm.claims.length > 0
   const violations = signs.filter((sign) => !['good', 'skipped', 'unsure'].includes(sign))
-  const legend = signLegend(violations, style, { about: aboutOf(cells), claims })
+  const legend = signLegend(violations, style, {
+    about: aboutOf(cells),
+    claims: claims && !inWords,
+  })
   const notes = [
-    ...(legend.length === 0 ? [] : [listed(legend)]),
-    ...scopeOf(row, cells),
     ...classNotes(row, cells),
     ...(row.examples === undefined ? [ONLY_RANDOM] : []),
-    `${runsOf([row])} for each fault class${recordedNote([row])}; more runs may find more.${landed.length === 0 ? '' : ` Faults that took effect: ${listed(landed)}`}`,
+    `${runsOf([row])} for each fault class${recordedNote([row])}; more runs may find more.${landed.length === 0 ? '' : ` Number of faults that took effect: ${listed(landed)}`}`,
   ]
   return pageOf([
     paint.strong(algorithm.name),
     ...lines,
     '',
+    ...(legend.length === 0 ? [] : indented(0, listed(legend), style, paint.dim)),
+    ...(inWords ? harmLines : scopeLines)(algorithm, scopesOf(cells), style),
     ...notes.flatMap((note) => indented(0, note, style, paint.dim)),
     ...failuresOf(row, style, asked),
   ])

@@ -26,17 +26,20 @@ export const acceptedLines = (
   const verdicts = Object.entries(record.guarantees).map(([guarantee, verdict]) => ({
     guarantee,
     verdict,
-    ...(verdict === 'violated' && { excuse: 'a green check accepts that', isLimited: true }),
+    ...(verdict === 'violated' && { isRecorded: true, isLimited: true }),
   }))
   const [defects, limits] = [known.filter(isDefect), known.filter((name) => !isDefect(name))]
   return [
     ...verdictRowLines(verdictRows({ lock, verdicts, broken: [], fencing }), style),
+    ...(verdicts.some(({ verdict }) => verdict === 'violated')
+      ? indented(0, 'The violations marked ! are recorded, so they do not fail the check.', style)
+      : []),
     ...(defects.length === 0
       ? []
       : [
           ...statement(
             'failed',
-            `A green check accepts ${defects.length === 1 ? 'this defect' : 'these defects'}, which you had better fix:`,
+            `The check passes despite ${defects.length === 1 ? 'this defect' : 'these defects'}, which you should fix:`,
             style,
           ),
           ...bullets(defects, style),
@@ -44,7 +47,7 @@ export const acceptedLines = (
     ...(limits.length === 0
       ? []
       : [
-          ...indented(0, 'A green check accepts that the lock fails when', style),
+          ...indented(0, 'The check passes although the lock fails when', style),
           ...bullets(limits, style),
         ]),
     ...(known.length === 0

@@ -1,13 +1,13 @@
 /** One run of each of several locks on one screen: how many failed, the main locks, the fault and the harm of each, the others, and the next command. */
 
-import { countOf } from '#checkers'
+import { countOf, titleOf } from '#checkers'
 import { situationIn } from '../../engine/plan/repeat.ts'
 import type { RunRequest } from '../../engine/plan/repeat.ts'
 import { listed } from '../../engine/plan/wrap.ts'
 import { wordsFor } from '../../engine/workloads/index.ts'
 import { aboutOf, signed, signLegend, signOfOutcome, signOfViolated } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
-import { harmWords } from './harm-words.ts'
+import { harmWords } from '../../explain/story/harm-words.ts'
 import { mainLocksTable } from './main-locks-table.ts'
 import { fitsScreen, hanging, indented, pageOf } from './style.ts'
 import type { Style } from './style.ts'
@@ -42,10 +42,13 @@ const NAMED_MAX = 8
 /** With less room beside the names, they are not aligned. */
 const TEXT_COLUMNS_MIN = 40
 
+/** Sets the list apart from the table of the main locks above it. */
+const FAILURES_TITLE = 'all locks that failed, with the cause and the harm:'
+
 /** What is said of the other locks, in this order. */
 const OTHERS: readonly (readonly [Sign, string])[] = [
   ['good', 'held'],
-  ['aside', 'violated only undocumented guarantees'],
+  ['aside', 'met all claims but failed an extra check'],
   ['unsure', 'inconclusive'],
   ['skipped', 'skipped'],
 ]
@@ -64,7 +67,9 @@ const otherText = (row: TableRow): string => {
   if ('error' in row) return row.error.split('\n')[0] ?? ''
   const { undocumented, whyInconclusive } = row.outcome
   const texts = [
-    ...whyInconclusive.slice(0, 1).map((why) => `inconclusive: ${why}`),
+    ...whyInconclusive
+      .slice(0, 1)
+      .map((why) => `inconclusive: ${why.replace(/^\S+(?= is )/, titleOf)}`),
     ...undocumented.slice(0, 1).map((one) => `violated ${one.guarantee} (undocumented)`),
   ]
   return texts.join('; ') || 'held'
@@ -135,7 +140,7 @@ const closingLines = ({ rows, failures, request, main }: Runs, style: Style): re
   ].filter((row) => 'repeat' in row)
   const caveat =
     (request.scenario ?? request.plan ?? request.column) === undefined
-      ? 'each lock meets different faults; `describe` puts all to the same tests'
+      ? 'each lock got different faults; to compare locks, use `describe`'
       : 'one run is evidence, not proof; `matrix` makes many'
   return [
     ...hanging(dim('note:   '), caveat, style),
@@ -171,6 +176,10 @@ export const runsBrief = (runs: Runs, style: Style): string => {
   ]
   const signs = failed.map(({ sign }) => sign)
   const legend = listed(signLegend(signs, style, { about: aboutOf(failures).slice(0, 1) }))
+  const title =
+    table.length === 0 || failed.length === 0
+      ? []
+      : indented(0, FAILURES_TITLE, style, style.paint.dim)
   const page = (lines: readonly string[], isDense = false): string =>
     [
       indented(0, headline(runs, rows.length - others.length), style, style.paint.strong),
@@ -187,6 +196,9 @@ export const runsBrief = (runs: Runs, style: Style): string => {
       .join(isDense ? '' : '\n')
   const [aligned, grouped] = [alignedLines(entries, style), groupedLines(entries, style)]
   const shortest = table.length === 0 ? [] : [namedLines(entries, runs, style)]
-  const pages = [aligned, grouped, ...shortest].flatMap((lines) => [page(lines), page(lines, true)])
+  const pages = [aligned, grouped, ...shortest].flatMap((lines) => {
+    const titled = [...title, ...lines]
+    return [page(titled), page(titled, true), page(lines, true)]
+  })
   return pages.find((one) => fitsScreen(one, style)) ?? pages.at(-1) ?? ''
 }

@@ -20,7 +20,7 @@ export const searchTexts = (search: SearchSummary | undefined): readonly string[
   const { depth, requestKinds, onlyAfterFault } = search
   const rare = onlyAfterFault === 0 ? '' : ` (${numeral(onlyAfterFault)} on rare paths)`
   return [
-    `searched: faults at ${countOf(requestKinds, 'kind')} of request${rare}, ${depth > 1 ? `up to ${depth} disturbances` : 'one disturbance'} in a run`,
+    `searched: ${depth > 1 ? `up to ${depth} faults or other events` : 'one fault or other event'} per run, placed at ${countOf(requestKinds, 'kind')} of request${rare}`,
     `left out: ${leftOutText(search)}`,
   ]
 }

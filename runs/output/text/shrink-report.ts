@@ -10,6 +10,7 @@ import { SIZES, sizeOf } from '../../explain/shrink/sizes.ts'
 import type { Size } from '../../explain/shrink/sizes.ts'
 import { sparsePlan } from '../../engine/plan/sparse.ts'
 import type { RunJson } from '../json/run-json.ts'
+import { namedHarm } from '../../explain/story/harm-words.ts'
 import { indented, pageOf, printable } from './style.ts'
 import type { Style } from './style.ts'
 
@@ -104,10 +105,10 @@ const sizeTable = (
 const certificate = ({ shrunk, guarantee, after }: ShrinkReportInput): string => {
   const { tries, minimal, weaker } = shrunk
   const tried = `${countOf(tries, 'plan')} tried`
-  if (!minimal) return `not 1-minimal: ${tried}, the limit set by --tries`
+  if (!minimal) return `It may shrink further: ${tried}, the limit set by --tries`
   const how = isOperation(after.algorithm) ? ' in the same way' : ''
-  const does = guarantee === undefined ? 'does it' : `violates ${guarantee}${how}`
-  return `1-minimal: none of the ${countOf(weaker, 'plan')} that ${weaker === 1 ? 'is' : 'are'} one step smaller ${does} (${tried})`
+  const does = guarantee === undefined ? 'does it' : `violates this guarantee${how}`
+  return `It does not shrink further: none of the ${countOf(weaker, 'plan')} that ${weaker === 1 ? 'is' : 'are'} one step smaller ${does} (${tried})`
 }
 
 /** The text before the story of the smallest run. */
@@ -119,7 +120,11 @@ export const shrinkReport = (input: ShrinkReportInput, style: Style): string => 
     ...indented(4, `without this fault: ${without}`, style, paint.dim),
   ])
   return pageOf([
-    paint.strong(printable(`${after.plan.algorithm}, shrunk for ${guarantee ?? predicate ?? ''}`)),
+    paint.strong(
+      printable(
+        `${after.plan.algorithm}, shrunk for ${guarantee === undefined ? (predicate ?? '') : namedHarm(guarantee)}`,
+      ),
+    ),
     ...sizeTable(input, style),
     ...indented(0, certificate(input), style),
     ...(faultLines.length === 0 ? [] : ['faults:', ...faultLines]),

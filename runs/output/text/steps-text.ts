@@ -40,7 +40,7 @@ const headOf = (
     ...(leftOut > 0
       ? [
           hasFull
-            ? `${countOf(leftOut, 'more event')} with --full`
+            ? `--full shows ${countOf(leftOut, 'more event')}`
             : `${countOf(leftOut, 'event')} left out`,
         ]
       : []),

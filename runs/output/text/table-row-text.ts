@@ -27,7 +27,7 @@ const columnNote = (cells: readonly TableCell[]): string => {
   const restartsEmpty =
     faults.some((one) => one.kind === 'crash' && one.node.startsWith('redis')) &&
     { ...statedOptions, ...services['redis'] }['persistence'] === undefined
-  return `Jobs are short, except in long-job and holder-cut-off.${restartsEmpty ? ' In server-restart, Redis comes back without its data.' : ''}`
+  return `Jobs are short, except in the situations long-job and holder-cut-off.${restartsEmpty ? ' In server-restart, Redis comes back without its data.' : ''}`
 }
 
 const NAME_COLUMNS = 16
@@ -41,7 +41,9 @@ const bareMajorityNote = (cell: TableCell): string | undefined => {
     first.at === 0 &&
     first.groups.flat().some(isClient) &&
     more.some(({ kind }) => kind === 'crash' || kind === 'clock')
-  return isBad(cell) && isPrepared ? 'one server, after a grant by a bare majority' : undefined
+  return isBad(cell) && isPrepared
+    ? 'if it hits one server and the holder has only a bare majority'
+    : undefined
 }
 
 /** The partitions of the random runs heal, so this may be worse than their result. */
@@ -80,7 +82,7 @@ export const tableRowLines = ({ lock, cells }: LockRow, style: Style): readonly 
       ? []
       : [
           '',
-          ...indented(2, 'To see the run behind a cell:', style),
+          ...indented(2, 'To see the run behind one of these results:', style),
           `  ${cellCommand(lock, worst)}`,
         ]),
   ]

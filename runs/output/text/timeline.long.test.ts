@@ -55,15 +55,15 @@ describe('the timeline of a run', () => {
     if ('skip' in plan) throw new Error(plan.skip)
     const input = { ...recorded(plan), repeat: repeatLine(plan, request), docs: 'docs/' }
     expect(runTimeline(withAnswer(input), plainStyle)).toMatchInlineSnapshot(`
-      "✗ mutual exclusion  violated: two clients worked at once; the lock only claims
-                          that valid leases never overlap, which held
+      "✗ mutual exclusion  violated: two clients worked at once; the lock kept only its
+                          weaker claim that valid leases never overlap
       · fencing           not offered: the lock issues no tokens
       ✓ liveness          held, as the lock claims: a free lock was granted in time
       ~ lost-update       violated, but not claimed: the counter ended up wrong
 
       ✗ redlock violates mutual exclusion: client-1 was paused for 15 s, longer than
         its lease; then it overwrote the value that client-2 had written. This is a
-        known limitation of such locks (late).
+        known limitation of such locks, called "late".
       lock      █ client-1 ██████████████·········█client-2█···············
       client-1  █ has it █║█ paused 15 s ▒ still believes it ▒▒▒▒▒▒▒▒▒▒▒║▒▒▒
       client-2  ──────────────────────────────────█ has it █──────────────│

@@ -44,31 +44,40 @@ const breaksText = (answer: PauseAnswer, finding: PauseFinding): string | undefi
   return `${what} ${settingText(answer, finding)}`
 }
 
+/** The same with the settings that the lock has today. */
+const currentText = (answer: PauseAnswer): string | undefined => {
+  const text = breaksText(answer, answer.finding)
+  return text && `with the current TTL, ${text}`
+}
+
 const lessText = (answer: PauseAnswer, less: TriedTtl | undefined): string => {
   const { name } = answer
   if (less === undefined) return `no shorter TTL in whole seconds is possible for ${name}`
   const { shortest, longestMs, untested } = less.finding
   const [ttl, ...others] = settingsOf(less)
-  if (shortest === undefined || shortest.ms > longestMs) return `with ${ttl} ${untested}`
+  if (shortest === undefined || shortest.ms > longestMs) return `with ${ttl}, ${untested}`
   const noun = pauseNoun(answer)
   const what =
     shortest.ms === 0
       ? `${name} breaks without a ${noun}`
-      : shortest.ms < longestMs
-        ? `a shorter ${noun} breaks ${name}: ${inMs(shortest.ms)}`
-        : `a ${noun} of this length breaks ${name}`
-  return `with ${ttl} ${what}${others.map((other) => ` (${other})`).join('')}`
+      : `a ${noun} of ${inMs(shortest.ms)} breaks ${name}`
+  return `a shorter TTL is not enough: with ${[ttl, ...others].join(' and ')}, ${what}`
+}
+
+const suggestedText = (answer: PauseAnswer, { finding }: TriedTtl): string | undefined => {
+  const text = breaksText(answer, finding)
+  return text && `with the suggested TTL, ${text}`
 }
 
 const foundWords = (answer: PauseAnswer, { enough, less }: Outcome<'found'>): LimitWords => ({
   sign: 'good',
-  headline: `${askedText(answer)}: ${settingsOf(enough)
+  headline: `${askedText(answer)}: use ${settingsOf(enough)
     .map((setting) => `--set ${setting}`)
     .join(' ')}`,
   lines: {
-    less: lessText(answer, less),
-    now: breaksText(answer, answer.finding),
-    after: breaksText(answer, enough.finding),
+    old: currentText(answer),
+    new: suggestedText(answer, enough),
+    why: lessText(answer, less),
     store: storeText(answer),
     tried: `${countOf(answer.runs, 'run')}; each message takes ${inMs(LATENCY_MS)}, so leave a margin`,
   },
@@ -86,12 +95,12 @@ const calculatedWords = (
   const interval = everyMs === 0 ? '' : `, if it still renews every ${spokenDuration(everyMs)}`
   const where = finding.shortest?.renewedLeaseMs === undefined ? '' : ' in each renewal'
   const calculated = `a TTL of ${spokenDuration(ttlMs)}${where}${interval} (calculated, not run)`
-  const now = breaksText(answer, finding)
+  const now = currentText(answer)
   const tried = triedText(answer)
   if (pauseVerdict(finding) === 'held') {
     const headline = `${askedText(answer)}: the TTL of ${name} is long enough`
-    const less = ttlMs < finding.leaseMs ? `${calculated} would do, too` : undefined
-    return { sign: 'good', headline, lines: { now, less, tried } }
+    const note = ttlMs < finding.leaseMs ? `${calculated} would also be enough` : undefined
+    return { sign: 'good', headline, lines: { now, note, tried } }
   }
   const next = 'set this TTL in the code, and run this command again'
   return {
@@ -150,7 +159,7 @@ const ttlWords = (answer: PauseAnswer, ttl: TtlAnswer): LimitWords => {
       return {
         sign: 'unsure',
         headline: `${askedText(answer)}: no TTL of ${answer.name} was tested, because ${ttl.why}`,
-        lines: { now: breaksText(answer, answer.finding), tried: triedText(answer) },
+        lines: { now: currentText(answer), tried: triedText(answer) },
       }
   }
 }

@@ -13,7 +13,7 @@ const EVENTS_MAX = 4_000
 
 /** What the answer on such a lock cannot cover. */
 export const UNSEEN_HOLDER =
-  'its data do not show the holder, so a request that ends or renews another hold may be missed unless two work at once'
+  'its data do not show the holder, so a request that ends or renews the wrong lock may be missed unless two work at once'
 
 /** Two clients ask at once, again after each release, and then one after the other. At last the first one works until it has renewed. */
 const compete = (lock: RealLock, see: (fact: FactEvent) => void): void => {

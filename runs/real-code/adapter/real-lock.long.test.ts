@@ -68,7 +68,7 @@ export const acquire = async (name) => {
 }
 export const release = (name) => Promise.all([first, second, third].map((redis) => redis.del(name)))`,
     })
-    expect(lock.steps?.join(' ')).toContain('The lock is the key lock, which expires')
+    expect(lock.steps?.join(' ')).toContain('The lock is the key "lock", which expires')
   })
 
   it.each([

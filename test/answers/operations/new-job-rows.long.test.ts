@@ -33,7 +33,7 @@ describe('the rows of new --job', () => {
       FINDS,
     )
     expect(problem).toBeUndefined()
-    expect(guesses).toContain('Filled with made-up data in `setup`: lands, guests, stays.')
+    expect(guesses).toContain('`setup` fills these with made-up data: lands, guests, stays.')
   })
 
   it('have the ids that the job names, beside the rows of the migrations', async () => {

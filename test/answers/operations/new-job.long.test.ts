@@ -53,9 +53,9 @@ describe('the module of new --job', () => {
   it('has the tables, rows and services that the job needs, and compiles and loads once it is completed', async () => {
     const made = await newJob(BANK, 'withdraw')
     expect(made.steps).toEqual([
-      'In a trial run it returned.',
+      'In a trial run, the job finished.',
       'Tables that it writes: account.',
-      'Keys of Redis: lock (temporary).',
+      'Redis keys that it uses: lock (temporary).',
       'HTTP requests: POST example.invalid/payouts.',
     ])
     // Redis never loses its keys if the invariant reads them.
@@ -118,7 +118,7 @@ export class Shop { constructor(private audit: Audit) {} buy(cart: Cart) { retur
     const { text, problem, steps } = await newJob({ 'app.ts': REDIS + source }, name)
     expect(text).toContain(call)
     expect(problem).toBeUndefined()
-    expect(steps).toContain('Keys of Redis: paid.')
+    expect(steps).toContain('Redis keys that it uses: paid.')
   })
 
   it('mocks a missing package only if the job does not use it', async () => {

@@ -65,7 +65,7 @@ describe('jobs of one process', () => {
     const page = join(folder, 'shared.html')
     const { text } = await said(...overtaken(shared), '--html', page)
     expect(text).toContain(` ms ${JOBS} `)
-    expect(text).toContain('fix: keep the owner value with its hold')
+    expect(text).toContain('fix: keep the owner value with its acquisition')
     expect(readFileSync(page, 'utf8')).toContain('are jobs of one process')
     expect(readFileSync(page, 'utf8')).toContain('not in a variable or a map that holds share')
   })
@@ -73,7 +73,7 @@ describe('jobs of one process', () => {
   it('are named by fuzz, with the same fix', async () => {
     const { text } = await said('fuzz', shared, '--runs', '100', '--workers', '1')
     expect(text).toContain(JOBS)
-    expect(text).toContain('fix: keep the owner value with its hold')
+    expect(text).toContain('fix: keep the owner value with its acquisition')
   })
 
   it('get the usual fix if separate processes have the defect too', async () => {

@@ -44,7 +44,7 @@ const OPENINGS: Readonly<Record<keyof typeof CASES, Partial<Record<Part, RegExp>
     marked: /setIfAbsent/,
   },
   quorum: {
-    heading: /Cause: SET \(line \d+\) took 2 of 5 servers/,
+    heading: /Cause: SET \(line \d+\) succeeded on 2 of 5 servers/,
     step: /SET lock client-2\.1 NX PX 10000 true \(redis-2, redis-3\), false/,
     state: /redis-1, redis-4, redis-5 key lock client-1\.1.* redis-2, redis-3 key lock client-2\.1/,
     changed: /^key lock client-2\.1 · expires in 10 s new$/,

@@ -42,7 +42,10 @@ describe('somebody who has followed the README', () => {
     const { status, out, err } = followed.get(command) ?? project.shell(command)
     expect(err).toBe('')
     // No step of a defect and no accepted failure is dropped to fit the screen.
-    const mayBeLonger = /This is a defect|green check accepts/.test(unwrapped(out))
+    const mayBeLonger =
+      /This is a defect|The check passes (despite|although)|marked ! are recorded/.test(
+        unwrapped(out),
+      )
     expect(mayBeLonger ? [] : beyondScreen(belowVerdicts(out))).toEqual([])
     return { status, text: unwrapped(out) }
   }
@@ -70,7 +73,7 @@ describe('somebody who has followed the README', () => {
   it('has recorded the lock without a warning', () => {
     const { text } = ask('how do I keep it?')
     expect(text).toMatch(
-      /^\.\/lock\.sim\.ts is recorded: .* ✓ liveness held.* A green check accepts that the lock fails when /,
+      /^\.\/lock\.sim\.ts is recorded: .* ✓ liveness held.* The check passes although the lock fails when /,
     )
     expect(text).not.toContain('better fix')
   })

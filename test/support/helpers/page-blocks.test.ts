@@ -9,7 +9,7 @@ const OUTPUT = `✗ redlock: client-1 was paused for 15 s, longer than its lease
 
 15,506.75   ▒●    ·         client-1  write refused by the store: token 1 is
             ▒     ·                   older than 2
-  long-work  a job takes longer than the lease       → renew, or a longer TTL
+  long-work  a job takes longer than the lease       → renew or raise the TTL
   late       a client is paused until its lease ends → fencing tokens
 1-minimal: none of the 26 plans that are one step smaller violates
 exclusion/effect (127 plans tried)

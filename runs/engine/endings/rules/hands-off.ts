@@ -29,10 +29,10 @@ const ended = (run: FailedRun, revoked: Revoked): Broken => {
       text: `${by} removes the lock of ${client}`,
     }
   if (isByLaterHold(run, revoked)) {
-    const text = `${client} uses and removes the lock that an earlier hold of its own left`
+    const text = `${client} uses and removes the lock that its own earlier acquisition left behind`
     return { ...found, way: 'ends-own-earlier', text }
   }
-  const text = `a late request of ${client} removes the lock of its next hold`
+  const text = `a late request of ${client} removes the lock that ${client} has since acquired again`
   return isUnlockRepeated(run, revoked)
     ? { ...found, way: 'unlocks-own-next', text, hint: UNTESTED_HINTS.unlockOnce }
     : { ...found, way: 'ends-own-next', text }
@@ -51,7 +51,7 @@ const changed = (run: FailedRun, change: ForeignChange): Broken => {
 
 export const handsOff: Rule = {
   name: 'hands-off',
-  demand: 'a request must not end or renew another hold',
+  demand: 'a request must not end or renew a lock that is not its own',
   foreignRequest: changed,
   lostGrant: (run, { end, revoked }) => (end === 'foreign' ? ended(run, revoked) : undefined),
   longWait: (run, { blocker }) => blocker?.prolonged && changed(run, blocker.prolonged),

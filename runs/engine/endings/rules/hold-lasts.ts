@@ -123,7 +123,7 @@ const lossOf = (run: FailedRun, lost: LostGrant, revoked: Revoked): Loss | undef
 
 export const holdLasts: Rule = {
   name: 'hold-lasts',
-  demand: 'a hold must last until its work is done',
+  demand: 'a holder must keep the lock until its work is done',
   lostGrant(run, lost) {
     const { hold, revoked, excuse } = lost
     if (revoked === undefined || excuse !== undefined) return undefined

@@ -9,7 +9,7 @@ import type { Rule } from './rule.ts'
 const SAME_TOKEN = {
   name: 'same-token',
   way: 'same-token',
-  text: 'two holds get the same fencing token, so the store accepts both',
+  text: 'two acquisitions get the same fencing token, so the store accepts both',
   hint: UNTESTED_HINTS.tokenWithLock,
 } as const
 

@@ -52,7 +52,7 @@ export const blindWrite: Cause = (suspect) => {
     return undefined
   const theirs = takeOf(victim.hold)
   const requests = [...(theirs ? [theirs] : []), write]
-  const what = `${nameOfRequest(write)} ${effect} the lock of ${victim.client === write.client ? 'another hold' : victim.client}`
+  const what = `${nameOfRequest(write)} ${effect} the lock of ${victim.client === write.client ? 'another acquisition' : victim.client}`
   const fact = checksMoreThanName(write)
     ? `${what}: its condition is true for both holds`
     : `${what} without a check of its owner`
@@ -75,7 +75,7 @@ export const blindWrite: Cause = (suspect) => {
       : { requests, fact, repairs: compareOwner(suspect, foreign) }
   return {
     requests,
-    fact: `${what}, although it found the value ${quotedValue(seen)} of that hold`,
+    fact: `${what}, although it found the value ${quotedValue(seen)} of that acquisition`,
     repairs: [carries(write, seen) ? HINTS.keepValue : HINTS.correctComparison],
   }
 }

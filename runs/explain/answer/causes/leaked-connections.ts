@@ -18,7 +18,7 @@ export const leakedConnections: Cause = ({ log, isWait, factOf }) => {
   return {
     requests: [],
     lines: [line],
-    fact: `each hold opens a connection (line ${lineNumber(line)}), and after ${left.length} of them the database has too many connections open`,
+    fact: `each acquisition opens a connection (line ${lineNumber(line)}), and after ${left.length} of them the database has too many connections open`,
     repairs: [HINTS.closeConnection],
     excludesHints: true,
   }

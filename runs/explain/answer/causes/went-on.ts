@@ -19,7 +19,7 @@ const workedAnyway: Cause = ({ log, own, factOf }) => {
     (seen?.index ?? Infinity) < log.indexOf(entry)
   const found = (what: string, ...repairs: readonly Hint[]) => ({
     requests: [last],
-    fact: `${nameOfRequest(last)} ${what}, and ${last.client} began its work`,
+    fact: `${nameOfRequest(last)} ${what}, but ${last.client} began its work`,
     repairs,
   })
   const votes = new Map(
@@ -29,7 +29,7 @@ const workedAnyway: Cause = ({ log, own, factOf }) => {
   if (votes.size > 2)
     return 2 * won > votes.size
       ? undefined
-      : found(`took ${won} of ${votes.size} servers`, HINTS.needMajority)
+      : found(`succeeded on ${won} of ${votes.size} servers`, HINTS.needMajority)
   if (last.result === 'error' || !isKnown(last))
     return found(isKnown(last) ? 'failed' : 'got no reply', HINTS.errorIsRefusal)
   if (last.result !== 'nothing' || last.accesses.at(0)?.hasWritten === true) return undefined

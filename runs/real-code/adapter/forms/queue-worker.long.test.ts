@@ -71,7 +71,7 @@ describe('a job queue', () => {
   it('has the key that ends in :lock and expires, its lease, and the time of a takeover', () => {
     const lock = lockOf(bullmq())
     expect(lock.steps).toContain(
-      'The lock is the key bull:jobs:lock:lock, which expires after 30,000 ms.',
+      'The lock is the key "bull:jobs:lock:lock", which expires after 30,000 ms.',
     )
     // Two checks for stalled jobs, 30 s apart.
     expect(lock.realCode?.observed.jobQueue?.takeoverMs).toBeGreaterThan(60_000)

@@ -48,7 +48,10 @@ export const wrapperForm: ModuleForm = {
     const takesLost = passesSignal(lock)
     return {
       takesLost,
-      lossReport: { by: 'an abort of its signal', missing: 'withLock passes no AbortSignal' },
+      lossReport: {
+        by: 'an abort of its signal',
+        missing: 'withLock has no AbortSignal to report a lost lock',
+      },
       assumedWork: takesLost ? ['work that obeys the AbortSignal'] : [],
     }
   },

@@ -94,7 +94,7 @@ const COUNTS_REQUESTS = [
 const invariantLines = (reads: readonly string[], repeats = false): readonly string[] => [
   '// It runs in a new process after all jobs, and throws if the data are wrong.',
   'export const invariant = async (jobs«: readonly JobResult[]») => {',
-  '  // TODO: read your data, and set `booked` to the number of jobs that took effect.',
+  '  // TODO: in `invariant`, read your data and set the variable `booked` to the number of jobs that took effect.',
   ...reads,
   `  const booked«: number» = assert.fail('${UNWRITTEN}')`,
   '',

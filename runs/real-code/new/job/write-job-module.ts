@@ -32,7 +32,9 @@ const stepsOf = (trial: JobTrial): readonly string[] => {
   const mayLackData = job?.endedMs !== undefined && !job.hasReturned
   return [
     ...(job?.hasReturned === true
-      ? [`In a trial run it returned${job.text && ` ${job.text.replace(/(?<=^.{48}).+/, '…')}`}.`]
+      ? [
+          `In a trial run, the job finished${job.text && ` and returned ${job.text.replace(/(?<=^.{48}).+/, '…')}`}.`,
+        ]
       : []),
     ...(mayLackData && tables.length + keys.length > 0 ? [NEEDS_DATA] : []),
     ...listing(
@@ -44,7 +46,7 @@ const stepsOf = (trial: JobTrial): readonly string[] => {
       tables.flatMap(({ table, isChanged }) => (isChanged ? [] : table.id)),
     ),
     ...listing(
-      'Keys of Redis',
+      'Redis keys that it uses',
       keys.map(({ name, isTemporary }) => (isTemporary ? `${name} (temporary)` : name)),
     ),
     ...listing(
@@ -119,7 +121,7 @@ export const writeJobModule = (target: Target): WrittenModule => {
   })
   const guesses = [
     ...listing(
-      'Filled with made-up data in `setup`',
+      '`setup` fills these with made-up data',
       new Set([
         ...draft.rows.flatMap(({ table, refusal }) => (refusal === undefined ? table : [])),
         ...draft.seeds.keys(),

@@ -21,7 +21,8 @@ const slotText = ({ name, role, value, unitMs = 1, isByName }: Slot): string => 
   if (role === 'gap')
     return `\`${name}\` is left to you: a key must match the row, an owner must be new.`
   if (isByName === true) return `\`${name}\` is taken for the ${role}; no run has shown that.`
-  if (role === 'key') return `\`${name}\` is part of the key, so all clients use one value.`
+  if (role === 'key')
+    return `The argument \`${name}\` names the lock, so all clients pass the same name.`
   if (role === 'owner') return `\`${name}\` is the owner, so each call gets a new random id.`
   if (role === 'lease') return `\`${name}\` is the lease, in ${UNITS[unitMs]}; ${value} is made up.`
   return `\`${name}\` is ${JSON.stringify(value)}, which is made up.`

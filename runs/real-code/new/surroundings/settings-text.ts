@@ -46,7 +46,7 @@ export const importsText = (mocks: Mocks): readonly string[] =>
   ].map(importLine)
 
 const SENTENCES: Readonly<Record<EnvChoice['source'] | ChosenMock['kind'], string>> = {
-  address: 'Set to a simulated server',
+  address: 'These environment variables point to simulated servers',
   switch: 'Switched on',
   example: "Taken from the project's example of .env",
   invented: 'Set to an invented value',

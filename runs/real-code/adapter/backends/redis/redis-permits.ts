@@ -126,7 +126,7 @@ export const redisPermitSources = (keys: readonly HeldKey[]): readonly PermitSou
   ]
   return [
     ...keys.map((key) =>
-      named(key, `an element of the key ${key.name}`, true, elementPermits(key)),
+      named(key, `an element of the key "${key.name}"`, true, elementPermits(key)),
     ),
     ...keys.map((key) =>
       named(key, `an element that is taken from the list ${key.name}`, true, (data) =>

@@ -72,7 +72,7 @@ export const keyPlace = (lockKey: LockKey): LockPlace => {
   return {
     service: 'redis',
     name: key,
-    text: `${otherFields ? 'a field of ' : ''}the key ${key}${where}`,
+    text: `${otherFields ? 'a field of ' : ''}the key "${key}"${where}`,
     holders: ({ redis }) =>
       hasManyKeys
         ? namesOn(redis).flatMap((name) => holdersOf(redis, name))

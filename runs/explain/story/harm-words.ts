@@ -6,10 +6,10 @@ const HARMS: Readonly<Record<string, string>> = {
   'exclusion/service': 'lock granted twice',
   'exclusion/belief': 'too many holders',
   'exclusion/validity': 'valid leases overlap',
-  'exclusion/effect': 'jobs interleave',
+  'exclusion/effect': 'race on the data',
   fencing: 'tokens out of order',
   'lost-update': 'wrong counter value',
-  ownership: 'acts on the wrong hold',
+  ownership: 'wrong lock ended or renewed',
   reentrancy: 'nested locking fails',
   once: 'job missed or repeated',
   'deadlock-freedom': 'nobody gets in',
@@ -25,3 +25,11 @@ const HARMS: Readonly<Record<string, string>> = {
 } satisfies Partial<Record<GuaranteeName, string>>
 
 export const harmWords = (guarantee: string): string => HARMS[guarantee] ?? `${guarantee} violated`
+
+/** The name of a guarantee, as options need it, with the harm of its violation. */
+export const namedHarm = (guarantee: string): string =>
+  guarantee in HARMS ? `${guarantee} (${harmWords(guarantee)})` : guarantee
+
+/** The title of a verdict. A finer guarantee such as `exclusion/validity` gets its harm, because its name does not explain it. */
+export const explainedTitle = (title: string): string =>
+  title.includes('/') ? namedHarm(title) : title
