@@ -40,7 +40,7 @@ describe('diff with a version that is worse', () => {
     )
     expect(out).toMatch(/^ +\+ const deleted = .*\.del\(me\.lock\)$/m)
     expect(unwrapped(out)).toMatch(
-      /ownership was violated in \d+ of \d+ similar runs, and with main/,
+      /ownership was violated in \d+ of \d+ similar runs, but in none with main/,
     )
     expect(out).toMatch(/^✗ file-lock is worse than main: it violates ownership/m)
     expect(unwrapped(out)).toContain('fix: compare the owner and delete in one step')

@@ -68,10 +68,16 @@ export const diffReport = (input: DiffTextInput, style: Style): string => {
     plansText(result),
     ...(shared.length === 0 ? [] : [`both violate ${listed([...new Set(shared.map(titleOf))])}`]),
   ].join('; ')
+  const goneText = (one: FoundDifference): string => {
+    const [text, title] = [withShortTimes(differenceText(result, one)), titleOf(one.guarantee)]
+    return text.startsWith(`${title}: `)
+      ? `only ${input.names.before} violated ${title} in this way${text.slice(title.length)}`
+      : `only ${input.names.before} failed in this way: ${text}`
+  }
   const lineOf = (one: FoundDifference): string =>
     one.failing === 'after'
       ? (failures.get(one)?.headline ?? withShortTimes(differenceText(result, one)))
-      : `only ${input.names.before} failed like this: ${withShortTimes(differenceText(result, one))}`
+      : goneText(one)
   const listLines = (title: string, differences: readonly FoundDifference[]) =>
     differences.length === 0 || full
       ? []

@@ -67,7 +67,7 @@ describe('jobs of one process', () => {
     expect(text).toContain(` ms ${JOBS} `)
     expect(text).toContain('fix: keep the owner value with its acquisition')
     expect(readFileSync(page, 'utf8')).toContain('are jobs of one process')
-    expect(readFileSync(page, 'utf8')).toContain('not in a variable or a map that holds share')
+    expect(readFileSync(page, 'utf8')).toContain('not in a shared variable or map')
   })
 
   it('are named by fuzz, with the same fix', async () => {
