@@ -98,7 +98,7 @@ describe('the description of a lock', () => {
     ['postgres-advisory', /partition ✗ violated: .*? --column holder-cut-off/],
     [
       'three-phase-commit',
-      /late-message ✗ violated, outside its assumptions: agreement .*? --sequence A20\.5/,
+      /late-message ✗ violated, outside its assumptions: decisions differ .*? --sequence A20\.5/,
     ],
   ])('shows no ✓ for %s where a prepared run of that class fails', async (lock, failure) => {
     expect((await screenOf(`describe ${lock}`)).text).toMatch(failure)

@@ -70,7 +70,7 @@ describe('check, for people', () => {
     expect(code).toBe(1)
     expect(err).toBe('')
     expect(out).toMatch(
-      /^✗ {2}redis-set-px {2}1 difference in 1 counterexample, \d+ systematic runs, 5\s+fresh\s+runs\n/,
+      /^✗ {2}redis-set-px {2}1 difference in 1 counterexample, \d+ systematic runs, 5\s+random\s+runs\n/,
     )
     expect(out).toContain('  exclusion/effect should hold: still violated, by the same run')
     expect(out).toContain('▶ client-1 is paused for 15 s')
@@ -113,7 +113,7 @@ describe('check, for people', () => {
     const again = await locksim(line)
     expect(again).toMatchObject({ code: 0, err: '' })
     expect(again.out).toMatch(
-      /^✓ {2}redis-set-px {2}as recorded: \d+ counterexamples?, \d+ systematic runs, 5\s+fresh\s+runs\n {2}searched: .*\n {2}left out: .*\n$/,
+      /^✓ {2}redis-set-px {2}as recorded: \d+ counterexamples?, \d+ systematic runs, 5\s+random\s+runs\n {2}searched: .*\n {2}left out: .*\n$/,
     )
     expect((await locksim([...line, '--update'])).out).toContain('nothing was written')
   })

@@ -68,7 +68,7 @@ describe('a matrix of built-in locks', () => {
     expect(oneLine(out)).toContain('plus the seeds that are known to fail')
     const repeat = /npx locksim (run .*)/.exec(out)?.[1] ?? ''
     expect((await locksim(repeat)).out).toMatch(
-      /^✗ mutual exclusion +violated.*two clients worked at once/,
+      /^✗ mutual exclusion +violated.*two clients’ reads and writes\s+interleaved/,
     )
   })
 

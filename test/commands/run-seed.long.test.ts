@@ -16,7 +16,7 @@ describe('a run of several locks', () => {
 
   it('shows the four main locks with their faults, and no check mark for what was not tested', async () => {
     const { out } = await locksim('run --seed 7')
-    expect(out).toMatch(/^ +faults in this run +mutual exclusion +liveness$/m)
+    expect(out).toMatch(/^typical locks +faults in this run +mutual exclusion +liveness$/m)
     expect(out).toMatch(
       /^redis-setnx-getset +clock jump, client crash +✗ race on the data +✓ held$/m,
     )

@@ -83,7 +83,7 @@ describe('the cause of a violation', () => {
     const slow = { ...plan, workload: { ...plan.workload, workMs: 20_000 } }
     const cause = causeOf(new Runner(redlock), slow, 'exclusion/effect', true)
     expect(cause.match(/redis-1 crashed/g)).toHaveLength(2)
-    expect(cause).not.toContain('the same happened')
+    expect(cause).not.toContain('the same fault also hit')
   })
 
   /** "redis-1 crashed; the same fault also hit redis-2" names "redis-2 crashed". */

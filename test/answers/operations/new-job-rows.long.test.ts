@@ -163,7 +163,7 @@ describe('a handler of HTTP requests', () => {
   ])('ends when it has responded %s', async (_, body, result) => {
     const { problem, steps } = await newJob(VISITS, 'req, res, next', body)
     expect(problem).toBeUndefined()
-    expect(steps[0]).toContain(`it returned ${result}`)
+    expect(steps[0]).toContain(`and returned ${result}`)
   })
 
   it.each([

@@ -104,7 +104,8 @@ describePages('the index of a campaign', (pages) => {
       'Known limitations of such locks',
       'Coverage (evidence, not proof)',
     ])
-    for (const text of await page.locator('.fix').allInnerTexts()) expect(text).toContain('tried')
+    for (const text of await page.locator('.fix').allInnerTexts())
+      expect(text).toMatch(/tested: it fixed|not tried/)
     expect(await page.locator('.again code').innerText()).toBe(
       `npx --no locksim fuzz ${ONE} --effort 0`,
     )

@@ -75,7 +75,7 @@ describe('somebody who has followed the README', () => {
     expect(text).toMatch(
       /^\.\/lock\.sim\.ts is recorded: .* ✓ liveness held.* The check passes although the lock fails when /,
     )
-    expect(text).not.toContain('better fix')
+    expect(text).not.toContain('should fix')
   })
 
   it('cannot accept a defect by a second new --ci', () => {
