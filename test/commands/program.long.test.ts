@@ -336,9 +336,7 @@ describe('locksim show', () => {
       expect(shown.code).toBe(0)
       // Without running, neither the repair nor the kind of the failure is found.
       expect(shown.out.split(/^(?:more|again):/m)[0]).toBe(
-        ran.out
-          .split(/^fix:/m)[0]
-          ?.replace(/ This is a known limitation of such locks, called\s+"late"\./, ''),
+        ran.out.split(/^fix:/m)[0]?.replace(/ This is a known limitation, called\s+"late"\./, ''),
       )
     },
   )
@@ -349,9 +347,7 @@ describe('locksim show', () => {
     const shown = await locksim(`show ${path} --full`)
     expect(shown.out).toMatch(/✗ once .*violated/)
     expect(shown.out.split(/^(?:more|again):/m)[0]).toBe(
-      ran.out
-        .split(/^fix:/m)[0]
-        ?.replace(/ This is a known limitation of such locks, called\s+"late"\./, ''),
+      ran.out.split(/^fix:/m)[0]?.replace(/ This is a known limitation, called\s+"late"\./, ''),
     )
   })
 

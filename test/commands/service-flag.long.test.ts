@@ -26,9 +26,7 @@ describe('run --service', () => {
   it('is the advice for lost data, and the run holds with it', async () => {
     const lost = await locksim(CRASH)
     expect(lost.code).toBe(1)
-    expect(lost.out.replaceAll(/\s+/g, ' ')).toMatch(
-      new RegExp(`${ALWAYS}, see \\S+ \\(tested: it fixed `),
-    )
+    expect(lost.out.replaceAll(/\s+/g, ' ')).toMatch(new RegExp(`${ALWAYS}, see \\S+ \\(it fixed `))
     const kept = await locksim(`${CRASH} ${ALWAYS}`)
     expect(kept.code).toBe(0)
     expect(kept.out).toContain(`again: npx locksim ${CRASH} --seed 0 ${ALWAYS}\n`)

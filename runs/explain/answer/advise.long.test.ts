@@ -26,9 +26,7 @@ describe('a setting of a lock', () => {
 
   it('is advised against a late write if it moves the work into the transaction of the lock', async () => {
     const { text } = await commandIn({}).locksim(['run', 'db-for-update', '--seed', '7'])
-    expect(text.replaceAll(/\s+/g, ' ')).toContain(
-      '--set worksInTransaction=true (tested: it fixed',
-    )
+    expect(text.replaceAll(/\s+/g, ' ')).toContain('--set worksInTransaction=true (it fixed')
   })
 
   it('is not advised if a systematic run still shows the defect with it', () => {

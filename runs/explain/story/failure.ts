@@ -85,7 +85,7 @@ const remarksOn = (run: AnsweredRun, { guarantee, ending, cause, evidence }: Run
         ...(isCalm ? [calmRemark(run)] : []),
         ...unclaimedRemarks(run, guarantee, ending),
       ]
-    : [`This is a known limitation of such locks, called "${ending.name}".`]
+    : [`This is a known limitation, called "${ending.name}".`]
 }
 
 /** The beginnings of these faults, and the events at which the plan makes them begin. */

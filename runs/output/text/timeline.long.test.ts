@@ -63,7 +63,7 @@ describe('the timeline of a run', () => {
 
       ✗ redlock violates mutual exclusion: client-1 was paused for 15 s, longer than
         its lease; then it overwrote the value that client-2 had written. This is a
-        known limitation of such locks, called "late".
+        known limitation, called "late".
       lock      █ client-1 ██████████████·········█client-2█···············
       client-1  █ has it █║█ paused 15 s ▒ still believes it ▒▒▒▒▒▒▒▒▒▒▒║▒▒▒
       client-2  ──────────────────────────────────█ has it █──────────────│

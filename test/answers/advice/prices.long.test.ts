@@ -65,7 +65,7 @@ describe('the price of a repair', () => {
   it('is printed below the advice, and is in its JSON', async () => {
     const words = ['run', 'redis-set-px', '--scenario', 'slow-holder']
     expect((await locksim(words)).out).toMatch(
-      /\(tested:\s+it\s+fixed\s+\d+\s+failing\s+runs\)\nprice: a dead holder/,
+      /\(it\s+fixed\s+\d+\s+failing\s+runs\)\nprice: a dead holder/,
     )
     expect((await locksim([...words, '--json'])).out).toMatch(/"price": ?"a dead holder/)
   })

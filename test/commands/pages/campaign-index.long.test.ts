@@ -105,7 +105,7 @@ describePages('the index of a campaign', (pages) => {
       'Coverage (evidence, not proof)',
     ])
     for (const text of await page.locator('.fix').allInnerTexts())
-      expect(text).toMatch(/tested: it fixed|not tried/)
+      expect(text).toMatch(/it fixed|not tried/)
     expect(await page.locator('.again code').innerText()).toBe(
       `npx --no locksim fuzz ${ONE} --effort 0`,
     )

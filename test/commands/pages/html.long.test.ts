@@ -44,7 +44,7 @@ describe('run --html', () => {
     const { out } = await locksim([...WITH_TOKENS, '--html', at('advice.html')])
     const { text, options, page } = dataIn(at('advice.html')).picture.advice ?? {}
     expect(out.replaceAll(/\s+/g, ' ')).toContain(
-      `fix: ${text}: ${options}, see docs/${page} (tested: it fixed `,
+      `fix: ${text}: ${options}, see docs/${page} (it fixed `,
     )
   })
 
