@@ -33,7 +33,7 @@ describe('the rows of new --job', () => {
       FINDS,
     )
     expect(problem).toBeUndefined()
-    expect(guesses).toContain('Filled with made-up data in `setup`: lands, guests, stays.')
+    expect(guesses).toContain('`setup` fills these with made-up data: lands, guests, stays.')
   })
 
   it('have the ids that the job names, beside the rows of the migrations', async () => {
@@ -163,7 +163,7 @@ describe('a handler of HTTP requests', () => {
   ])('ends when it has responded %s', async (_, body, result) => {
     const { problem, steps } = await newJob(VISITS, 'req, res, next', body)
     expect(problem).toBeUndefined()
-    expect(steps[0]).toContain(`it returned ${result}`)
+    expect(steps[0]).toContain(`and returned ${result}`)
   })
 
   it.each([
