@@ -126,12 +126,15 @@ For a commit protocol, each client in a plan is a coordinator, and each round is
     ],
   )
 
-/** The pages of these locks and the table of all locks, by their path in docs/reference. */
+/**
+ * The pages of these locks and the table of all locks, by their path in docs/reference. Each is a function, because measuring a row
+ * takes seconds. The table comes last, when the rows have been measured.
+ */
 export const lockPages = (
   locks: readonly AnyAlgorithm[] = algorithms,
-): ReadonlyMap<string, string> =>
+): ReadonlyMap<string, () => string> =>
   new Map([
-    ['locks.md', overview()],
-    [TABLE_DATA, tableData()],
-    ...locks.map((lock) => [`locks/${lock.name}.md`, lockPage(lock)] as const),
+    ...locks.map((lock) => [`locks/${lock.name}.md`, () => lockPage(lock)] as const),
+    ['locks.md', overview],
+    [TABLE_DATA, tableData],
   ])

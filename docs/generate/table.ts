@@ -30,8 +30,8 @@ const doneBefore = (seeds: number): readonly string[] => {
 
 const write = (row: MatrixRow): void => {
   recordRow(row)
-  for (const [path, text] of lockPages([row.algorithm])) {
-    writeWhole(join(ROOT, 'docs/reference', path), text)
+  for (const [path, generate] of lockPages([row.algorithm])) {
+    writeWhole(join(ROOT, 'docs/reference', path), generate())
   }
 }
 

@@ -106,7 +106,7 @@ export const coveredRows = (result: AnsweredCampaign): readonly (readonly [strin
     'without faults': jobErrorsText(sweep.errors),
     'not judged': `${countOf(unjudgedRunsOf(result), 'run')} ended before the invariant${sweep.unended || coverage.firstUnended ? ' did' : ''}`,
     'longest pause': pauseText(operation, sweep),
-    accepted: acceptedText(result) || 'nothing',
+    accepted: acceptedText(result) || 'no known limitations',
     'kept its data': keptText(operation),
     'not checked': unreadText(operation, sweep),
     'not tested': unawaitedText(sweep),

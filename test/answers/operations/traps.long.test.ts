@@ -143,7 +143,9 @@ describe('a green result', () => {
       /jobs \d+ of \d+ returned.* 0 runs ended before the invariant longest pause 1,200 s/,
     )
     expect(text).toContain('not tested whether interrupted work is done in the end')
-    expect(text).toContain('accepted nothing kept its data PostgreSQL never lost a commit')
+    expect(text).toContain(
+      'accepted no known limitations kept its data PostgreSQL never lost a commit',
+    )
   })
 
   it('warns of an invariant that accepts a lost update, or that reads nothing', async () => {

@@ -250,7 +250,8 @@ describe.each(pages(ROOT))('%s', (path) => {
 })
 
 describe('docs/reference', () => {
-  it.each([...referencePages()])('%s is up to date', (name, text) => {
+  it.each([...referencePages()])('%s is up to date', (name, generate) => {
+    const text = generate()
     const path = join('docs/reference', name)
     if (UPDATE) {
       mkdirSync(join(ROOT, dirname(path)), { recursive: true })
@@ -262,11 +263,13 @@ describe('docs/reference', () => {
 
 describe('a new lock', () => {
   it('adds its own page to the reference and changes no other', () => {
-    const before = referencePages()
     const registry = algorithms as AnyAlgorithm[]
     registry.push({ ...algorithmNamed('redis-set-px'), name: 'redis-new' })
     try {
-      const changed = [...referencePages()].filter(([name, text]) => text !== before.get(name))
+      const changed = [...referencePages()].filter(([name, generate]) => {
+        const path = join('docs/reference', name)
+        return !existsSync(join(ROOT, path)) || generate() !== textOf(path)
+      })
       expect(changed.map(([name]) => name)).toEqual(['locks/redis-new.md'])
     } finally {
       registry.pop()

@@ -24,12 +24,11 @@ const DEFECTIVE = read(import.meta.dirname, '../../examples/shop/src/lock.ts')
 const REPAIRED = DEFECTIVE.replace('owner = this.id', 'owner = `${this.id}:${randomUUID()}`')
 const DIFF_FLAGS = '--runs 50 --faults message --workers 1'
 
-describe('somebody who has connected a lock with new --real', () => {
+describe('somebody who connects a lock with new --real', () => {
   let project: OutsideProject
   beforeAll(() => {
     project = readersProject(['ioredis'])
     project.write('lock.ts', DEFECTIVE)
-    expect(project.shell('npx locksim new --real ./lock.ts').status).toBe(0)
   })
   afterAll(() => project.remove())
 
@@ -55,6 +54,7 @@ describe('somebody who has connected a lock with new --real', () => {
   }
 
   it('sees what to change', () => {
+    expect(project.shell('npx locksim new --real ./lock.ts').status).toBe(0)
     expect(ask('what do I change?').text).toMatch(
       / ✗ lock violates ownership: .* This is a defect\. .* fix: /,
     )

@@ -252,23 +252,23 @@ Some published failures are missing, because they need something that the models
     ),
   )
 
-/** Every page of docs/reference, by its file name. */
-export const referencePages = (): ReadonlyMap<string, string> =>
+/** The function that generates each page of docs/reference, by its file name. */
+export const referencePages = (): ReadonlyMap<string, () => string> =>
   new Map([
     ...lockPages(),
-    ['peers.md', peersPage()],
-    ['commands.md', commandsPage()],
-    ['module.md', modulePage()],
-    ['plan.md', planPage()],
-    ['model.md', modelPage()],
-    ['rules.md', rulesPage()],
-    ['scenarios.md', scenariosPage()],
-    ['faults.md', faultsPage()],
-    ['checkers.md', checkersPage()],
-    ['services.md', servicesPage()],
-    ...servicePages(),
-    ['sequences.md', sequencesPage()],
-    ['conformance.md', conformancePage()],
-    ['exports.md', exportsPage()],
-    ['output.md', outputPage()],
+    ['peers.md', peersPage],
+    ['commands.md', commandsPage],
+    ['module.md', modulePage],
+    ['plan.md', planPage],
+    ['model.md', modelPage],
+    ['rules.md', rulesPage],
+    ['scenarios.md', scenariosPage],
+    ['faults.md', faultsPage],
+    ['checkers.md', checkersPage],
+    ['services.md', servicesPage],
+    ...[...servicePages()].map(([name, text]) => [name, () => text] as const),
+    ['sequences.md', sequencesPage],
+    ['conformance.md', conformancePage],
+    ['exports.md', exportsPage],
+    ['output.md', outputPage],
   ])

@@ -20,8 +20,7 @@ const reports = ({ text }: SourceFile, defect: string): boolean =>
   text.includes(`name: '${defect}'`)
 
 const ruleItem = (file: SourceFile): string => {
-  const unwrapped = file.text.replaceAll(/\n \*(?= )/g, '')
-  const [, rule, demand] = /^\/\*\* ([\w-]+): (.+)\s+\*\//.exec(unwrapped) ?? []
+  const [, rule, demand] = /^\/\*\* ([\w-]+): (.+) \*\//.exec(file.text) ?? []
   if (demand === undefined) throw new Error(`${file.path} does not begin with its name and demand`)
   const defects = endingsIn('DEFECTS').flatMap(({ name }) =>
     reports(file, name) ? code(name) : [],

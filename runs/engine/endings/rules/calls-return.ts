@@ -1,7 +1,4 @@
-/**
- * calls-return: unless a fault occurs or the work fails, the lock does not end its process and its release returns. A background task of
- * the lock never throws an error.
- */
+/** calls-return: unless a fault occurs or the work fails, the lock does not end its process and its release returns. A background task of the lock never throws an error. */
 
 import { briefReason } from '#checkers'
 import type { FactEvent } from '#sim'

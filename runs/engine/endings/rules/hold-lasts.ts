@@ -1,7 +1,4 @@
-/**
- * hold-lasts: a client keeps the lock until its lease expires. If the lock is renewed or belongs to a connection, the client keeps it until
- * its work is done. A short fault or SIGTERM does not change that.
- */
+/** hold-lasts: a client keeps the lock until its lease expires. If the lock is renewed or belongs to a connection, the client keeps it until its work is done. A short fault or SIGTERM does not change that. */
 
 import { roundedDuration } from '../../plan/fault-words.ts'
 import { isPlainLock } from '../../plan/lock-setup.ts'

@@ -1,7 +1,4 @@
-/**
- * is-told: if a lock can tell its holder that it is lost, it does so within one lease after the servers answer again. This applies to
- * leader elections, and to locks that use `lost`, `me.lost` or an AbortSignal.
- */
+/** is-told: if a lock can tell its holder that it is lost, it does so within one lease after the servers answer again. This applies to leader elections, and to locks that use `lost`, `me.lost` or an AbortSignal. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import { roundedDuration } from '../../plan/fault-words.ts'

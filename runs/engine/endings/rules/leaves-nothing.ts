@@ -1,7 +1,4 @@
-/**
- * leaves-nothing: once a caller has given up or finished, nothing takes, keeps or renews the lock in its name. After a fault, its key may
- * remain for one lease.
- */
+/** leaves-nothing: once a caller has given up or finished, nothing takes, keeps or renews the lock in its name. After a fault, its key may remain for one lease. */
 
 import { HINTS } from '../hints.ts'
 import { finalRecordOf } from '../hold-records.ts'

@@ -1,7 +1,4 @@
-/**
- * due-once: a scheduler does its work exactly once for each due time, unless a fault takes the lock from its holder or keeps all clients
- * from getting it.
- */
+/** due-once: a scheduler does its work exactly once for each due time, unless a fault takes the lock from its holder or keeps all clients from getting it. */
 
 import type { Ending } from '../../endings/endings.ts'
 import { HINTS } from '../../endings/hints.ts'
