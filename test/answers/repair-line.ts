@@ -9,4 +9,4 @@ export const repairIn = (text: string) =>
   /^fix: +(.*(?:\n {7}.*)*)/m
     .exec(text)?.[1]
     ?.replaceAll(/\s+/g, ' ')
-    .replace(/(?:, see \S+)?(?: \((?:not )?tried.*\))?$/, '')
+    .replace(/(?:, see \S+)?(?: \((?:not tried|it fixed .*)\))?$/, '')

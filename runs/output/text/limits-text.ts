@@ -83,9 +83,7 @@ const noteLines = (
   const tokens = repairs.find(({ kind }) => kind !== undefined)
   const named = repairs.filter(isOnlyNamed).map(({ brief }) => printable(brief))
   const prices = repairs.flatMap(({ brief, options, price }) =>
-    price === undefined
-      ? []
-      : `The fix "${brief}"${options === undefined ? '' : ` (${options})`} has a price: ${price}.`,
+    price === undefined ? [] : `Price of the fix ${options ?? `"${brief}"`}: ${price}.`,
   )
   const note = (text: string): readonly string[] => indented(2, text, style, style.paint.dim)
   return [
