@@ -48,7 +48,7 @@ export const command = defineCommand<FuzzOptions>({
       .argument(...LOCKS_OR_OPERATIONS_ARGUMENT)
       .option(
         '--runs <n>',
-        `number of random runs (default: ${RUNS_OF_ONE} for one model, ${RUNS_OF_REAL_CODE} for real code, ${RUNS_OF_EACH} each for several locks, usually ${RUNS_OF_OPERATION} for an operation)`,
+        `random runs for each operation (usually ${RUNS_OF_OPERATION}) or lock (default: ${RUNS_OF_ONE}, of real code ${RUNS_OF_REAL_CODE}, of several locks ${RUNS_OF_EACH} each)`,
         wholeNumber(1, RUNS_MAX),
       )
       .option('--time <time>', 'time for the runs of each lock, e.g. 30s or 5m', duration)
