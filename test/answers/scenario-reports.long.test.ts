@@ -19,7 +19,6 @@ import { run, Runner } from '../../runs/engine/runner/runner.ts'
 import { scenarios } from '../../runs/plans/scenarios/index.ts'
 import { highlightsOf } from '../../runs/explain/story/highlights.ts'
 import { storyOf } from '../../runs/explain/story/story.ts'
-import { harmWords } from '../../runs/explain/story/harm-words.ts'
 import { describePages } from '../support/helpers/pages.ts'
 import { belowVerdicts, unwrapped } from '../support/helpers/report-parts.ts'
 import { repairIn, repairLine } from './repair-line.ts'
@@ -40,7 +39,6 @@ const LONGER_TIMELINES = [
     'db-insert',
     'db-insert-blocking',
     'db-insert-reentrant',
-    'db-insert-sweeper',
     'db-queue',
     'redis-blind-delete',
     'redis-queue',
@@ -141,12 +139,9 @@ describe.each(algorithms)('under each scenario, $name', (lock) => {
       }
     })
 
-    it('names every violated guarantee, or its harm', () => {
+    it('names every violated guarantee', () => {
       for (const { input, brief } of violationsOf(lock))
-        for (const { guarantee } of input.story.clashes)
-          expect(unwrapped(brief)).toMatch(
-            new RegExp(`${titleOf(guarantee)}|${harmWords(guarantee)}`),
-          )
+        for (const { guarantee } of input.story.clashes) expect(brief).toContain(titleOf(guarantee))
     })
 
     it('gives options that prevent the violation, where it names any', () => {

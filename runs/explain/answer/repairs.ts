@@ -10,7 +10,7 @@ export const MANAGED = 'real-code/managed-services.md'
 const IDEMPOTENCY = '(mails and payments need an idempotency key)'
 
 const GIVE_TOKENS = `give fencing tokens from a counter that is never lost, and let the store refuse old ones ${IDEMPOTENCY}`
-const STANDBY = "a synchronous standby (synchronous_standby_names='*', synchronous_commit=on)"
+const STANDBY_SETTINGS = "(synchronous_standby_names='*', synchronous_commit=on)"
 export const DURABLE_REDIS = 'synchronous durability (MemoryDB, not WAIT)'
 const SYNCHRONOUS = '--service replication=synchronous'
 
@@ -73,19 +73,19 @@ export const REPAIRS = {
     brief: 'a signal with a timeout',
   },
   standby: {
-    text: `let commits wait for ${STANDBY}, and promote no other`,
+    text: `let commits wait for a standby ${STANDBY_SETTINGS}, and promote no other`,
     brief: 'a synchronous standby',
     options: SYNCHRONOUS,
     price: OF_STANDBY,
     page: MANAGED,
   },
   standbyForDisk: {
-    text: `keep ${STANDBY}, and promote it if the primary loses its disk`,
+    text: `keep a synchronous standby ${STANDBY_SETTINGS}, and promote it if the primary loses its disk`,
     brief: 'a synchronous standby',
     page: MANAGED,
   },
   leaveSession: {
-    text: `no standby gets advisory or row locks, so write on the connection that has the lock, or keep a lease in a row; both need ${STANDBY}`,
+    text: `no standby gets advisory or row locks, so write on the connection that has the lock, or keep a lease in a row; both need a synchronous standby ${STANDBY_SETTINGS}`,
     brief: 'row lease, sync standby',
     page: MANAGED,
   },

@@ -10,7 +10,7 @@ import type { Sign } from '../verdict-signs.ts'
 import { listed } from '../../engine/plan/wrap.ts'
 import type { LockFacts } from '../../explain/answer/lock-facts.ts'
 import type { UntestedRule } from '../../explain/examine/examined.ts'
-import { harmWords } from '../../explain/story/harm-words.ts'
+import { namedHarm } from '../../explain/story/harm-words.ts'
 import { hanging, indented, pageOf, scrolls } from './style.ts'
 import type { Style } from './style.ts'
 import { withPeerNames } from '../../engine/plan/peer-names.ts'
@@ -245,7 +245,7 @@ const sharedRow = (
   rows.slice(0, 1).map((first) => ({
     ...first,
     title: 'other checks',
-    text: `violated, but not claimed: ${listed(rows.map(({ title }) => harmWords(title)))}${excuse === undefined ? '' : `; ${excuse}`}`,
+    text: `violated, but not claimed: ${listed(rows.map(({ title }) => namedHarm(title)))}${excuse === undefined ? '' : `; ${excuse}`}`,
   }))
 
 /** The main verdicts, and each finer one that is violated, asked for, or untested although it is claimed or required. */

@@ -251,7 +251,10 @@ const ONLY_RANDOM =
 /** With less room beside the names of the classes, each result begins below its name. */
 const RESULT_COLUMNS_MIN = 36
 
-/** One lock in full: for each class, the guarantees that it violates, and a run that shows it. `inWords` names the harm instead of each guarantee. */
+/**
+ * One lock in full: for each class, the guarantees that it violates, and a run that shows it. `inWords` names the harm instead of each
+ * guarantee. It is not the default, because programs written against a release look for the names.
+ */
 export const matrixOfLock = (
   row: MatrixRow,
   style: Style,

@@ -11,7 +11,7 @@ describe('the advice for a model', () => {
     [
       'shedlock',
       'failover',
-      /^let commits wait for a synchronous standby.*md\. Its price: .* replica dies$/,
+      /^let commits wait for a standby \(synchronous_standby_names.*md\. Its price: .* replica dies$/,
     ],
     ['postgres-advisory', 'failover', /^no standby gets advisory or row locks.*md$/],
     ['mysql-get-lock', 'failover', /GET_LOCK.* \(not tried\)$/],
