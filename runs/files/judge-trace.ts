@@ -14,6 +14,8 @@ import { judge } from '../engine/run/judge.ts'
 import type { Judged } from '../engine/run/judge.ts'
 import { headerOf } from '../engine/run/setup.ts'
 import type { TraceEnd } from '../engine/run/trace.ts'
+import { endedEarly } from '../engine/run/warnings.ts'
+import type { Remark } from '../engine/run/warnings.ts'
 import type { Trace } from './trace-file.ts'
 import { VERSION } from './version.ts'
 
@@ -21,6 +23,8 @@ import { VERSION } from './version.ts'
 export interface JudgedTrace<Guarantee extends string = GuaranteeName> extends Judged<Guarantee> {
   /** Faults that took effect, by their index in the plan. */
   readonly landed: readonly number[]
+  /** The pauses and delays that outlasted the run; left out if there are none. */
+  readonly remarks?: readonly Remark[]
 }
 
 /** Removes the times of nodes' own clocks, which checkers do not see in a run. */
@@ -74,5 +78,10 @@ export const judgeTrace = <Guarantee extends string = GuaranteeName>(
     runEnd,
   )
   if (checkers === undefined) warnOfOtherVerdicts(setup.locksim, end, judged)
-  return { ...judged, landed: [...landed].sort((one, other) => one - other) }
+  const remarks = endedEarly(plan, facts, end.endedAtMs)
+  return {
+    ...judged,
+    landed: [...landed].sort((one, other) => one - other),
+    ...(remarks.length > 0 && { remarks }),
+  }
 }

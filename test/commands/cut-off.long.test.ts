@@ -153,6 +153,33 @@ describe('a written plan without a time limit', () => {
     expect(ended(50)).toEqual([])
   })
 
+  const lateWrite = { kind: 'message', action: 'delay', from: 'client-1', to: 'store' }
+  const outcomeUnder = (faults: unknown[], horizonMs?: number) => {
+    const plan = parsePlan({
+      format: PLAN.format,
+      algorithm: 'redis-set-px',
+      seed: 1,
+      clients: 2,
+      workload: { startMs: [100_000, 101_000] },
+      faults,
+      ...(horizonMs === undefined ? {} : { horizonMs }),
+    })
+    return outcomeOf(algorithmNamed(plan.algorithm), run(plan), 'exclusion/effect')
+  }
+
+  it.each([
+    ['pause', { kind: 'pause', node: 'client-1', forMs: 90_000 }, 'read-returned'],
+    ['suspend', { kind: 'suspend', node: 'client-1', forMs: 90_000 }, 'read-returned'],
+    ['message', { ...lateWrite, operation: 'write', byMs: 90_000 }, 'granted'],
+  ])('is inconclusive if it ends before a %s lets a write through', (kind, fault, event) => {
+    const faults = [{ ...fault, at: { node: 'client-1', event } }]
+    expect(outcomeUnder(faults, 400_000).exitCode).toBe(1)
+    expect(outcomeUnder(faults).whyInconclusive).toContain(
+      `the run ended at 180,000 ms, before fault 0 (${kind}) was over (horizonMs in the plan)`,
+    )
+    expect(outcomeUnder(faults, 150_000).whyInconclusive.join()).not.toContain('was over')
+  })
+
   it('may end in the middle of its rounds if it has one', () => {
     expect(ended(5_000, 20_000).join()).not.toContain('too short')
   })

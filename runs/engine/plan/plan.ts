@@ -251,7 +251,8 @@ export const planSchema = v.strictObject({
   faults: v.optional(v.array(fault, 'a list of faults'), []),
   /**
    * The true time at which the run ends at the latest. `--clients` and `--rounds` raise it, so that
-   * there is time for each hold, and so does a scenario for a lease of more than 60 s.
+   * there is time for each hold, and so does a scenario for a long lease. If a pause or a delay
+   * outlasts the default, the run is inconclusive.
    */
   horizonMs: v.optional(ms, 180_000),
   /**

@@ -166,11 +166,12 @@ export interface EndedRun {
   readonly defective?: readonly string[] | undefined
 }
 
-/** Clients that hang in their release. Later guarantees could not be tested. */
+/** Clients that hang in their release, and faults that outlast the run. What would have followed was not tested. */
 const hanging = (remarks: readonly Remark[]): readonly string[] =>
-  remarks.flatMap(({ kind, node }) =>
-    kind === 'never-released' ? [`the release of ${node} never returned`] : [],
-  )
+  remarks.flatMap(({ kind, node, message }) => {
+    if (kind === 'ended-early') return [message]
+    return kind === 'never-released' ? [`the release of ${node} never returned`] : []
+  })
 
 /** A written plan without a time limit of its own, whose rounds take longer than the default. */
 const unfinished = ({ plan, why }: EndedRun): readonly string[] => {

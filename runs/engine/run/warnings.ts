@@ -1,16 +1,19 @@
-/** Warnings about a run that no guarantee covers: a release that never returns, a loop that uses up all events, a process that ends itself. */
+/** Warnings about a run that no guarantee covers: a release that never returns, a run that ends too early, a process that ends itself. */
 
+import { inMs } from '#checkers'
 import type { RunEnd } from '#checkers'
+import { faults } from '#sim'
 import type { FactEvent } from '#sim'
+import { DEFAULTS } from '../plan/defaults.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { RunResult } from './run-plan.ts'
 
-/** A likely mistake in the lock's code. */
+/** A likely error in the lock's code, or in the plan. */
 export interface Remark {
-  readonly kind: 'never-released' | 'event-budget' | 'process-ended'
+  readonly kind: 'never-released' | 'event-budget' | 'ended-early' | 'process-ended'
   readonly node: string | undefined
   readonly atMs: number
-  /** Contains the lock's name, the seed, the node and the time. */
+  /** For an error in the lock's code, it contains the lock's name, the seed, the node and the time. */
   readonly message: string
   /** Why a process ended, as its code reported it. */
   readonly reason?: string
@@ -84,6 +87,28 @@ const eventBudget = (
   return [{ kind: 'event-budget', node: undefined, atMs: endedAtMs, message }]
 }
 
+/** For how long a fault holds back a process or a message, which may do harm afterwards. */
+const holdsBackMs = (fault: Plan['faults'][number]): number => {
+  const { what, overAfterMs = 0, endsClient = false } = faults[fault.kind].holdsUp(fault)
+  return what === 'process' && !endsClient && 'forMs' in fault ? (fault.forMs ?? 0) : overAfterMs
+}
+
+/** A written plan without a time limit of its own, in which a pause or a delay outlasts the default. */
+export const endedEarly = (
+  plan: Plan,
+  facts: readonly FactEvent[],
+  endedAtMs: number,
+): readonly Remark[] => {
+  if (plan.drawn || plan.horizonMs !== DEFAULTS.horizonMs || endedAtMs < plan.horizonMs) return []
+  return facts.flatMap((fact) => {
+    if (fact.kind !== 'fault-began') return []
+    const fault = plan.faults[fact.fault]
+    if (fault === undefined || fact.atMs + holdsBackMs(fault) < endedAtMs) return []
+    const message = `the run ended at ${inMs(endedAtMs)}, before fault ${fact.fault} (${fault.kind}) was over (horizonMs in the plan)`
+    return [{ kind: 'ended-early', node: fact.node, atMs: endedAtMs, message }]
+  })
+}
+
 /** `EX_TEMPFAIL` of sysexits.h: a process that exits with it expects to be started again. */
 export const RESTART_CODE = 75
 
@@ -111,5 +136,10 @@ export const remarksOf = (
   const ended = processEnded(plan, facts)
   if (end.why === 'finished') return ended
   const stages = lastStages(facts)
-  return [...eventBudget(plan, stages, end), ...neverReleased(plan, stages, end), ...ended]
+  return [
+    ...eventBudget(plan, stages, end),
+    ...endedEarly(plan, facts, end.endedAtMs),
+    ...neverReleased(plan, stages, end),
+    ...ended,
+  ]
 }

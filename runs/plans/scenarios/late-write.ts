@@ -1,6 +1,7 @@
 /** `late-write`: the holder's write arrives long after its lease has expired. */
 
 import { HOST_OPERATION } from '#sim'
+import { DEFAULTS } from '../../engine/plan/defaults.ts'
 import type { LockSetup } from '../../engine/plan/lock-setup.ts'
 import { troubledJobs } from './job-scenarios.ts'
 import { lastWriteOf, withoutRequest } from './own-work.ts'
@@ -28,6 +29,15 @@ const aimsOf = (setup: LockSetup) => {
   )
 }
 
+/** The time in which the store and the next holder react to the write. */
+const REACTION_MS = 5_000
+
+/** The run must last until the write has arrived. Its plan names a limit only if the default is too short. */
+const horizonAfter = (arrivalMs: number, leaseMs: number) =>
+  arrivalMs + REACTION_MS > DEFAULTS.horizonMs
+    ? { horizonMs: Math.max(4 * leaseMs, arrivalMs + REACTION_MS) }
+    : {}
+
 /** The lease was valid when the client sent the write, so only a check at the store can detect this. */
 export const lateWrite = defineScenario({
   name: 'late-write',
@@ -38,8 +48,10 @@ export const lateWrite = defineScenario({
     const { leaseMs } = setup
     const aims = aimsOf(setup)
     if (aims === undefined) return withoutRequest('its work would have to send a write')
+    const byMs = leaseMs * 3
     return {
       clients: 2,
+      ...horizonAfter(aims.sent.afterMs + byMs, leaseMs),
       workload: { startMs: [0, leaseMs / 2], workMs: leaseMs / 30, retryMs: leaseMs / 100 },
       faults: [
         {
@@ -48,7 +60,7 @@ export const lateWrite = defineScenario({
           from: 'client-1',
           to: 'store',
           ...aims.write,
-          byMs: leaseMs * 3,
+          byMs,
         },
         { kind: 'crash', node: 'client-1', at: aims.sent },
       ],

@@ -28,7 +28,9 @@ describe.each(scenarios.map((scenario) => [scenario.name, scenario] as const))(
       const plans = planned.flatMap((plan) => ('skip' in plan ? [] : [plan]))
       for (const plan of plans) {
         expect(plan).toMatchObject({ scenario: name, seed: 1 })
-        expect(['finished', 'horizon']).toContain(run(plan).why)
+        const { why, remarks } = run(plan)
+        expect(['finished', 'horizon']).toContain(why)
+        expect(remarks.filter(({ kind }) => kind === 'ended-early')).toEqual([])
       }
       expect(plans.length).toBeGreaterThan(scenario.about === 'commits' ? 0 : kin.length / 2)
     })
@@ -86,7 +88,7 @@ describe('a scenario', () => {
   })
 })
 
-describe('a lease of ten minutes', () => {
+describe.each([45_000, 58_000, 59_500, 60_000, 60_001, 600_000])('a lease of %i ms', (leaseMs) => {
   const lock = algorithmNamed('redis-set-px')
   const verdictsOf = (scenario: string, ttlMs: number) => {
     const plan = planScenario(scenarioNamed(scenario), lock, 0, { parameters: { ttlMs } })
@@ -97,7 +99,7 @@ describe('a lease of ten minutes', () => {
   it.each(['gc-pause', 'slow-holder', 'late-write', 'clock-jump'])(
     'gets the same verdicts under %s as one of ten seconds',
     (scenario) => {
-      expect(verdictsOf(scenario, 600_000)).toEqual(verdictsOf(scenario, 10_000))
+      expect(verdictsOf(scenario, leaseMs)).toEqual(verdictsOf(scenario, 10_000))
     },
   )
 })
