@@ -32,7 +32,7 @@ import {
   highlightLines,
   noteLines,
 } from '../../output/text/counterexample-text.ts'
-import { oftenText } from '../../output/text/fuzz-text.ts'
+import { oftenText } from '../../output/text/fuzz-findings.ts'
 import type { ShownRun } from './shown-run.ts'
 
 /** The test runner puts "Error: " before the first line. */

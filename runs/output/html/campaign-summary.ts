@@ -9,7 +9,7 @@ import type { CampaignPage } from './campaign-page.ts'
 import { EXIT } from '../../engine/run/outcome.ts'
 import { wordsFor } from '../../engine/workloads/index.ts'
 import type { Picture } from '../../explain/story/picture/picture.ts'
-import type { FuzzReportInput } from '../text/fuzz-text.ts'
+import type { FuzzReportInput } from '../text/fuzz-report-input.ts'
 import { lockSection, untestedSection, withSign } from './lock-section.ts'
 
 /** The campaign of one lock, with the picture of its first counterexample. */

@@ -19,17 +19,12 @@ import {
   longWorkNotes,
   reassuranceOf,
 } from '../text/fuzz-answer.ts'
-import {
-  againLine,
-  concluded,
-  coverageTexts,
-  endedText,
-  oftenText,
-  signOfFound,
-  troublesOf,
-  verdictRowsOfCampaign,
-} from '../text/fuzz-text.ts'
-import type { FuzzReportInput } from '../text/fuzz-text.ts'
+import { coverageTexts } from '../text/fuzz-coverage.ts'
+import { endedText, troublesOf } from '../text/fuzz-errors.ts'
+import { oftenText, signOfFound } from '../text/fuzz-findings.ts'
+import { againLine, concluded } from '../text/fuzz-text.ts'
+import { verdictRowsOfCampaign } from '../text/fuzz-verdicts.ts'
+import type { FuzzReportInput } from '../text/fuzz-report-input.ts'
 import { coveredRows, greenHeadlineOf } from '../text/operation-text.ts'
 import { profileRows, profileTitle } from '../text/profile-text.ts'
 import { plainStyle } from '../text/style.ts'

@@ -15,7 +15,7 @@ import { isTrusted } from '../../engine/plan/loaded.ts'
 import { listed } from '../../engine/plan/wrap.ts'
 import { EXIT } from '../../engine/run/outcome.ts'
 import type { Sign } from '../verdict-signs.ts'
-import { incompleteTexts, runsText } from './fuzz-text.ts'
+import { incompleteTexts, runsText } from './fuzz-coverage.ts'
 import { renewingTexts } from './limits-text.ts'
 
 /** Whether the answer on a campaign is that it found limits and no defect. */

@@ -24,18 +24,12 @@ import {
   longWorkNotes,
   reassuranceOf,
 } from './fuzz-answer.ts'
-import {
-  againLine,
-  concluded,
-  endedCommands,
-  endedLines,
-  indexLines,
-  runsText,
-  searchToShow,
-  signOfFound,
-  verdictRowsOfCampaign,
-} from './fuzz-text.ts'
-import type { FuzzReportInput } from './fuzz-text.ts'
+import { runsText, searchToShow } from './fuzz-coverage.ts'
+import { endedCommands, endedLines } from './fuzz-errors.ts'
+import { signOfFound } from './fuzz-findings.ts'
+import { againLine, concluded, indexLines } from './fuzz-text.ts'
+import { verdictRowsOfCampaign } from './fuzz-verdicts.ts'
+import type { FuzzReportInput } from './fuzz-report-input.ts'
 import { limitLines, limitsIn } from './limits-text.ts'
 import { verdictRowLines, withRecap } from './main-verdicts.ts'
 import { coveredRows, greenHeadlineOf } from './operation-text.ts'
