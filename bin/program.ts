@@ -69,8 +69,17 @@ export const commands: Readonly<
   },
 }
 
+const OPERATION = `An operation is a function of your application that is tested against a rule
+for its data (an invariant), such as "the balance is never negative".`
+
+/** These commands speak of operations in their help, so it explains the word. */
+const TAKE_OPERATIONS = ['new', 'fuzz', 'run', 'limit', 'check', 'diff']
+
+const descriptionOf = (name: string, summary: string): string =>
+  TAKE_OPERATIONS.includes(name) ? `${summary}\n\n${OPERATION.replace('\n', ' ')}` : summary
+
 const AFTER_HELP = `
-An operation is code of your application with an invariant on its data.
+${OPERATION}
 
 See a lock fail: npx locksim run redlock --scenario gc-pause
 Run every lock:  npx locksim run --seed 7
@@ -119,7 +128,7 @@ export const program = async (given: readonly string[], io: Io): Promise<number>
     .addHelpText('after', AFTER_HELP)
   const asked = given.find((word) => !word.startsWith('-') && word !== 'help')
   for (const [name, { summary, load }] of Object.entries(commands)) {
-    const command = root.command(name).description(summary)
+    const command = root.command(name).summary(summary).description(descriptionOf(name, summary))
     if (name !== asked) continue
     const { command: entry } = await load()
     command

@@ -59,7 +59,7 @@ export const command = defineCommand<FuzzOptions>({
       .option(...FAULTS_FLAG)
       .option(
         '--until <end>',
-        'when to stop: "found" at the first violation, "defect" at the first defect, "time" when --time is over, "runs" after all --runs',
+        'when to stop: "found" stops at the first violation, even if it is a known limitation of such locks; "defect" goes on until it finds a bug in the lock (or any failure of an operation); "time" stops when --time is over; "runs" stops after all --runs',
       )
       .option(
         '--accept <limits>',

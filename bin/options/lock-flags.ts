@@ -39,7 +39,7 @@ export const LOCKS_ARGUMENT = [
 
 export const LOCKS_OR_OPERATIONS_ARGUMENT = [
   LOCKS_ARGUMENT[0],
-  'names of locks (see `npx locksim list`) or paths to your own locks or operations (application code with an invariant on its data); default: every built-in lock',
+  'names of locks (see `npx locksim list`) or paths to your own locks or operations; default: every built-in lock',
 ] as const
 
 export const TTL_FLAG = [
@@ -50,7 +50,7 @@ export const TTL_FLAG = [
 
 export const DUE_FLAG = [
   '--due <time>',
-  'clients ask for the lock at this interval, like a cron job, e.g. 5m; with 5m,until-done they also retry until the job is done',
+  'simulate a cron job that is due at this interval, e.g. 5m: each client asks for the lock once whenever the job is due; with 5m,until-done, clients keep asking until the job is done',
   readDue,
 ] as const
 

@@ -475,6 +475,13 @@ describe('locksim --help', () => {
     expect(out).toContain(`For example:\n  npx locksim ${name}`)
   })
 
+  it.each(['new', 'fuzz', 'run', 'limit', 'check', 'diff'])(
+    'explains "operation" for %s',
+    async (name) => {
+      expect((await locksim(`${name} --help`)).out).toContain('An operation is a function of your')
+    },
+  )
+
   it('is printed if no command is given, which is bad input', async () => {
     const { code, err } = await locksim([])
     expect(code).toBe(2)

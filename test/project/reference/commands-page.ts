@@ -59,6 +59,6 @@ export const commandsPage = (): string =>
     `${contents(loaded)}
 
 Besides the options below, every command takes \`--help\` and \`--no-color\`. To print locksim’s version, pass \`--version\` without a command.
-All commands use the same [exit codes](json.md#exit-codes).`,
+All commands use the same [exit codes](json.md#exit-codes). An [operation](../real-code/operations.md) is a function of your application that is tested against a rule for its data.`,
     loaded.map(commandSection),
   )
