@@ -8,6 +8,7 @@ describe('a run of several locks', () => {
     const { code, out } = await locksim('run --seed 7')
     expect([code, beyondScreen(out)]).toEqual([1, []])
     expect(out).toMatch(/^\d+ of \d+ locks failed under random faults with seed 7\.\n/)
+    expect(out).toMatch(/^failures: the lock, the cause and the harm \(--full .*\)\n✗ /m)
     expect(out).toMatch(/^✗ db-insert-sweeper +client pause: too many holders$/m)
     expect(out).toMatch(/^⊘ db-two-way-sync +server crash: nobody gets in$/m)
     expect(out).toMatch(/^others: \d+ held, .* \d+ inconclusive\n.*different faults/m)

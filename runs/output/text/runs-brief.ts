@@ -45,6 +45,9 @@ const TEXT_COLUMNS_MIN = 40
 /** Sets the list apart from the table of the main locks above it. */
 const FAILURES_TITLE = 'all locks that failed, with the cause and the harm:'
 
+/** On a full screen, this title also takes the place of the line about `--full`. */
+const DENSE_TITLE = 'failures: the lock, the cause and the harm (--full also shows the other locks)'
+
 /** What is said of the other locks, in this order. */
 const OTHERS: readonly (readonly [Sign, string])[] = [
   ['good', 'held'],
@@ -129,7 +132,11 @@ const countLines = (rows: readonly TableRow[], style: Style): readonly string[] 
   return texts.length === 0 ? [] : hanging('others: ', listed(texts), style)
 }
 
-const closingLines = ({ rows, failures, request, main }: Runs, style: Style): readonly string[] => {
+const closingLines = (
+  { rows, failures, request, main }: Runs,
+  style: Style,
+  hasMore: boolean,
+): readonly string[] => {
   const { dim } = style.paint
   const [next] = [
     ...rows.filter((row) => 'error' in row),
@@ -144,7 +151,7 @@ const closingLines = ({ rows, failures, request, main }: Runs, style: Style): re
       : 'one run is evidence, not proof; `matrix` makes many'
   return [
     ...hanging(dim('note:   '), caveat, style),
-    ...hanging(dim('more:   '), '--full shows every lock and guarantee', style),
+    ...(hasMore ? hanging(dim('more:   '), '--full shows every lock and guarantee', style) : []),
     ...(next === undefined ? [] : [`${dim('next:')}   ${next.repeat}`]),
   ]
 }
@@ -176,11 +183,12 @@ export const runsBrief = (runs: Runs, style: Style): string => {
   ]
   const signs = failed.map(({ sign }) => sign)
   const legend = listed(signLegend(signs, style, { about: aboutOf(failures).slice(0, 1) }))
-  const title =
-    table.length === 0 || failed.length === 0
-      ? []
-      : indented(0, FAILURES_TITLE, style, style.paint.dim)
-  const page = (lines: readonly string[], isDense = false): string =>
+  const needsTitle = table.length > 0 && failed.length > 0
+  const titled = (title: string, lines: readonly string[]) => [
+    ...indented(0, title, style, style.paint.dim),
+    ...lines,
+  ]
+  const page = (lines: readonly string[], isDense = false, hasMore = true): string =>
     [
       indented(0, headline(runs, rows.length - others.length), style, style.paint.strong),
       table,
@@ -188,7 +196,7 @@ export const runsBrief = (runs: Runs, style: Style): string => {
       [
         ...(isDense || legend === '' ? [] : indented(0, legend, style, style.paint.dim)),
         ...countLines(counted, style),
-        ...closingLines(runs, style),
+        ...closingLines(runs, style, hasMore),
       ],
     ]
       .filter((part) => part.length > 0)
@@ -196,9 +204,15 @@ export const runsBrief = (runs: Runs, style: Style): string => {
       .join(isDense ? '' : '\n')
   const [aligned, grouped] = [alignedLines(entries, style), groupedLines(entries, style)]
   const shortest = table.length === 0 ? [] : [namedLines(entries, runs, style)]
-  const pages = [aligned, grouped, ...shortest].flatMap((lines) => {
-    const titled = [...title, ...lines]
-    return [page(titled), page(titled, true), page(lines, true)]
-  })
+  const pages = [aligned, grouped, ...shortest].flatMap((lines) => [
+    ...(needsTitle
+      ? [
+          page(titled(FAILURES_TITLE, lines)),
+          page(titled(FAILURES_TITLE, lines), true),
+          page(titled(DENSE_TITLE, lines), true, false),
+        ]
+      : [page(lines)]),
+    page(lines, true),
+  ])
   return pages.find((one) => fitsScreen(one, style)) ?? pages.at(-1) ?? ''
 }
