@@ -47,3 +47,7 @@ it('rounds the time to take over, and tells "not within" from "never"', () => {
   expect(after('not seen')).toContain('holder crashes no other client got the lock within 10 min')
   expect(after('never')).toContain('holder crashes no other client ever gets the lock')
 })
+
+it('explains the guarantees that the lock does not offer, too', () => {
+  expect(pageOf()).toContain('once scheduled job missed or repeated (not offered)')
+})

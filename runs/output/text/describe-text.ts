@@ -30,16 +30,27 @@ const list = (items: readonly string[], style: Style): string[] =>
 
 const footnote = (text: string, style: Style): string[] => indented(2, text, style, style.paint.dim)
 
+/** Longer words for the guarantees whose summary assumes that the reader knows its terms. */
+const MEANINGS: Readonly<Record<string, string>> = {
+  'exclusion/validity':
+    'each holder calculates with its own clock how long its lease is valid (its validity). Two holders never have a valid lease at the same time',
+  once: 'each time a scheduled job is due, it is not done twice, and it is not missed while a client could do it',
+}
+
 /** What a documented guarantee means, with its condition, and below that its source. */
 const claimLines = (
   { guarantee, from }: Description['row']['algorithm']['claims'][number],
   style: Style,
 ): string[] => {
   const [source, condition] = from.split(/: (?=only if )/)
-  const meaning = checkers.find((one) => one.guarantee === guarantee)?.summary
+  const meaning =
+    MEANINGS[guarantee] ?? checkers.find((one) => one.guarantee === guarantee)?.summary
   const text = `${meaning ?? guarantee}${condition === undefined ? '' : `, but ${condition}`}`
   return [
-    ...list([`${capitalised(text)}${meaning === undefined ? '' : ` (${guarantee})`}.`], style),
+    ...list(
+      [`${capitalised(text)}${meaning === undefined ? '' : ` (guarantee "${guarantee}")`}.`],
+      style,
+    ),
     ...indented(4, `Source: ${source}`, style, style.paint.dim),
   ]
 }

@@ -210,18 +210,21 @@ const GUARANTEE_COLUMNS = 22
 const harmLines = (algorithm: AnyAlgorithm, scopes: Scopes, style: Style): readonly string[] => {
   const { dim } = style.paint
   return [
-    ...indented(0, 'The guarantees, each with the harm if it is violated:', style, dim),
+    ...indented(
+      0,
+      'The name of each guarantee, and what goes wrong if it is violated:',
+      style,
+      dim,
+    ),
     ...scopes.flatMap(([scope, own]) =>
-      scope === 'not offered'
-        ? indented(2, `The lock does not offer these: ${listed(own)}`, style, dim)
-        : own.flatMap((one) =>
-            hanging(
-              dim(`  ${starred(algorithm, one).padEnd(GUARANTEE_COLUMNS)}`),
-              `${harmWords(one)}${scope === 'tested' ? '' : ` (${scope})`}`,
-              style,
-              dim,
-            ),
-          ),
+      own.flatMap((one) =>
+        hanging(
+          dim(`  ${starred(algorithm, one).padEnd(GUARANTEE_COLUMNS)}`),
+          `${one === 'once' ? 'scheduled ' : ''}${harmWords(one)}${scope === 'tested' ? '' : ` (${scope})`}`,
+          style,
+          dim,
+        ),
+      ),
     ),
   ]
 }
