@@ -116,7 +116,7 @@ describe('the report of a comparison', () => {
     expect(report.match(/^steps: /gm)).toHaveLength(1)
     expect(unwrapped(report)).toContain(`also new: ✗ ${failureOf(paused).headline}`)
     expect(unwrapped(report)).toContain(
-      `no longer found: ✓ only main violated lost-update in this way: ${repaired.counterexample.sentence}`,
+      `no longer found: ✓ the old version’s lost-update violation: ${repaired.counterexample.sentence}`,
     )
     expect(unwrapped(report)).toContain(
       '✗ my-lock is worse than main: it violates ownership and mutual exclusion',

@@ -42,7 +42,7 @@ describe('diff', () => {
     const flags = `--runs ${runs.realCode} --fencing all --faults pause,crash,failover`
     const { code, text } = await diffOn(NEW_TOKENS, flags, ['late', 'forgets', 'failover'])
     expect(text).toMatch(
-      /no longer found:.* ✓ only .*? failed in this way: two clients get in when a client is paused/,
+      /no longer found:.* ✓ the old version’s failure: two clients get in when a client is paused/,
     )
     expect(text).not.toMatch(/✓ two clients get in when (redis restarts|a replica)/)
     expect(code).toBe(0)

@@ -27,7 +27,7 @@ it('shows what got better in a line, and in full if asked', async () => {
   const brief = await diff(old, good)
   expect(brief.code).toBe(0)
   expect(brief.out).toMatch(
-    /^✓ [^]*\n\nno longer found:\n✓ only\s+\S+\s+violated\s+ownership\s+in\s+this\s+way:\s+the\s+work\s+took/,
+    /^✓ [^]*\n\nno longer found:\n✓ the old version’s ownership violation:\s+the\s+work\s+took/,
   )
   expect(unwrapped(brief.out)).toMatch(/✓ file-lock is no worse than \S+old\.ts in these runs/)
   const full = await diff(old, good, '--full')

@@ -71,8 +71,8 @@ export const diffReport = (input: DiffTextInput, style: Style): string => {
   const goneText = (one: FoundDifference): string => {
     const [text, title] = [withShortTimes(differenceText(result, one)), titleOf(one.guarantee)]
     return text.startsWith(`${title}: `)
-      ? `only ${input.names.before} violated ${title} in this way${text.slice(title.length)}`
-      : `only ${input.names.before} failed in this way: ${text}`
+      ? `the old version’s ${title} violation${text.slice(title.length)}`
+      : `the old version’s failure: ${text}`
   }
   const lineOf = (one: FoundDifference): string =>
     one.failing === 'after'
