@@ -75,9 +75,9 @@ export const profileSentence = (profile: LockProfile): string =>
     .join('; ')
     .replace('lease none', 'no lease')}.`
 
-/** The question above the rows. */
+/** The title above the rows. */
 export const profileTitle = ({ realCode }: AnyAlgorithm): string =>
-  `Measured on simulated ${realCode?.notes.backend ?? 'servers'}. Is this what you meant?`
+  `Measured on simulated ${realCode?.notes.backend ?? 'servers'}. Check that this is what you want:`
 
 const LABEL_COLUMNS = 21
 

@@ -47,7 +47,11 @@ export const acceptedLines = (
     ...(limits.length === 0
       ? []
       : [
-          ...indented(0, 'The check passes although the lock fails when', style),
+          ...indented(
+            0,
+            `The check passes despite ${limits.length === 1 ? 'this known limitation' : 'these known limitations'}. The lock can fail when`,
+            style,
+          ),
           ...bullets(limits, style),
         ]),
     ...(known.length === 0

@@ -18,9 +18,9 @@ const leftOutText = ({ effort, leftOut }: SearchSummary): string => {
 export const searchTexts = (search: SearchSummary | undefined): readonly string[] => {
   if (search === undefined) return []
   const { depth, requestKinds, onlyAfterFault } = search
-  const rare = onlyAfterFault === 0 ? '' : ` (${numeral(onlyAfterFault)} on rare paths)`
+  const rare = onlyAfterFault === 0 ? '' : ` (${numeral(onlyAfterFault)} not seen without faults)`
   return [
-    `searched: ${depth > 1 ? `up to ${depth} faults or other events` : 'one fault or other event'} per run, placed at ${countOf(requestKinds, 'kind')} of request${rare}`,
+    `searched: ${depth > 1 ? `up to ${depth} faults or other events` : 'one fault or other event'} per run, timed to hit ${countOf(requestKinds, 'request type')}${rare}`,
     `left out: ${leftOutText(search)}`,
   ]
 }

@@ -38,10 +38,9 @@ describe('somebody who connects a lock with new --real', () => {
     const { status, out, err } = project.shell(`${COMMANDS.get(question)} ${flags}`)
     expect(err).toBe('')
     // No step of a defect and no accepted failure is dropped to fit the screen.
-    const mayBeLonger =
-      /This is a defect|The check passes (despite|although)|marked ! are recorded/.test(
-        unwrapped(out),
-      )
+    const mayBeLonger = /This is a defect|The check passes despite|marked ! are recorded/.test(
+      unwrapped(out),
+    )
     expect(mayBeLonger ? [] : beyondScreen(belowVerdicts(out))).toEqual([])
     return { status, text: unwrapped(out) }
   }
@@ -71,7 +70,7 @@ describe('somebody who connects a lock with new --real', () => {
   it('records the lock without a warning', () => {
     const { text } = ask('how do I keep it?')
     expect(text).toMatch(
-      /^\.\/lock\.sim\.ts is recorded: .* ✓ liveness held.* The check passes although the lock fails when /,
+      /^\.\/lock\.sim\.ts is recorded: .* ✓ liveness held.* The check passes despite these known limitations\. The lock can fail when /,
     )
     expect(text).not.toContain('should fix')
   })
