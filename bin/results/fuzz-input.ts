@@ -108,6 +108,7 @@ export const prepareReport = (
     result,
     reference: referenceOf(algorithm),
     options: fuzzOptions(request),
+    until: request.until,
     failures,
     fencing: fencingOf(
       algorithm,

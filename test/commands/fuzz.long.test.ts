@@ -27,6 +27,18 @@ describe('locksim fuzz', () => {
     expect(unwrapped(again.out)).toBe(unwrapped(out).replace(' until the time was up', ''))
   })
 
+  it.each(['found', 'defect'])(
+    'repeats --until %s if a systematic run ended the search',
+    async (until) => {
+      const operation = join(
+        import.meta.dirname,
+        '../answers/operations/traps.sim.mjs#forgetsUnknown',
+      )
+      const { out } = await locksim(['fuzz', operation, '--until', until, '--workers', '1'])
+      expect(out).toMatch(new RegExp(`\\nagain: .* --runs 1 --seed 0 --until ${until}\\n$`))
+    },
+  )
+
   it('says of a lock that held how much that is worth', async () => {
     const { code, out } = await locksim(`fuzz zk-sequential --faults message ${small} --full`)
     expect([0, 1]).toContain(code)
@@ -52,6 +64,7 @@ describe('locksim fuzz', () => {
     const out = join(folder, 'kept')
     const line = `fuzz redis-set-px ${small} --full --out ${out}`
     const first = await locksim(line, { isLocal: true })
+    expect(unwrapped(first.out)).toMatch(/ marks: ! is a violation that .*; ~ is a violation that /)
     const kept = readdirSync(out).filter((name) => name.endsWith('.json'))
     expect(kept).toContain('redis-set-px.exclusion-effect.pause-client.any-lease.json')
     for (const name of kept) expect(first.out).toContain(`npx locksim replay ${join(out, name)}`)

@@ -2,7 +2,7 @@
 
 import type { Fencing } from '#algorithms'
 import type { AnsweredCampaign } from '../../commands/fuzz/fuzz-outcome.ts'
-import type { ViolatedGuarantee } from '../../commands/fuzz/fuzz-request.ts'
+import type { FuzzRequest, ViolatedGuarantee } from '../../commands/fuzz/fuzz-request.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import type { ShownFailure } from './counterexample-text.ts'
 
@@ -12,6 +12,8 @@ export interface FuzzReportInput {
   readonly reference: string
   /** Options of the command that affect the runs, e.g. `['--faults', 'pause']`. */
   readonly options: readonly string[]
+  /** The value of `--until`. */
+  readonly until: FuzzRequest['until']
   /** The findings that the report shows as counterexamples, in its order. */
   readonly failures: ReadonlyMap<ViolatedGuarantee, ShownFailure>
   /** What the store checks. */

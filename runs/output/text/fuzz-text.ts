@@ -12,7 +12,7 @@ import { indented, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 import { coveredRows } from './operation-text.ts'
 import { listed } from '../../engine/plan/wrap.ts'
-import { verdictRowLines } from './main-verdicts.ts'
+import { markLines, verdictRowLines } from './main-verdicts.ts'
 import { explorationLines } from './exploration-text.ts'
 import type { FuzzReportInput } from './fuzz-report-input.ts'
 import { allFoundText, signOfFound } from './fuzz-findings.ts'
@@ -30,7 +30,7 @@ export const concluded = (result: AnsweredCampaign): ConclusionInput => {
 }
 
 /** The command that repeats the campaign. It contains the number of runs, even if a time limit ended the campaign. */
-export const againLine = ({ result, reference, options }: FuzzReportInput): string =>
+export const againLine = ({ result, reference, options, until }: FuzzReportInput): string =>
   commandLine([
     'fuzz',
     reference,
@@ -39,7 +39,8 @@ export const againLine = ({ result, reference, options }: FuzzReportInput): stri
     String(Math.max(1, result.runs)),
     '--seed',
     String(result.seed),
-    ...(result.runs === 0 && result.stopped === 'found' ? ['--until', 'defect'] : []),
+    // If a systematic run ended it, the one random run must not be made.
+    ...(result.runs === 0 && result.stopped === 'found' ? ['--until', until ?? 'defect'] : []),
     ...options,
   ])
 
@@ -53,6 +54,7 @@ export const fuzzReport = (input: FuzzReportInput, style: Style): string => {
   const { algorithm, answer, runs, seed, nondeterminism } = result
   const { paint } = style
   const covered = answer.broken.length > 0 ? [] : coveredRows(result).map((row) => row.join(': '))
+  const verdicts = verdictRowsOfCampaign(input)
   const legend = signLegend(answer.findings.map(signOfFound), style, {
     about: aboutOf(answer.findings),
   })
@@ -67,7 +69,8 @@ export const fuzzReport = (input: FuzzReportInput, style: Style): string => {
           style,
         )),
     '',
-    ...verdictRowLines(verdictRowsOfCampaign(input), style),
+    ...verdictRowLines(verdicts, style),
+    ...markLines(verdicts, style),
     '',
     ...profileLines(algorithm, result.examination.profile, style),
     ...explorationLines(result.examination.exploration, style),

@@ -11,7 +11,7 @@ import { listed } from '../../engine/plan/wrap.ts'
 import type { LockFacts } from '../../explain/answer/lock-facts.ts'
 import type { UntestedRule } from '../../explain/examine/examined.ts'
 import { namedHarm } from '../../explain/story/harm-words.ts'
-import { hanging, indented, pageOf, scrolls } from './style.ts'
+import { hanging, indented, labelled, pageOf, plainPaint, scrolls } from './style.ts'
 import type { Style } from './style.ts'
 import { withPeerNames } from '../../engine/plan/peer-names.ts'
 
@@ -308,6 +308,20 @@ export const verdictRowLines = (rows: readonly VerdictRow[], style: Style): read
       ? [head, ...indented(4, text, style)]
       : hanging(`${head}${' '.repeat(columns - title.length)}`, text, style)
   })
+}
+
+const MARKS = [
+  ['limited', 'is a violation that was not traced to a defect in the code'],
+  ['aside', 'is a violation that does not affect the exit code'],
+] as const
+
+/** The legend of those signs in the rows that do not explain themselves. */
+export const markLines = (rows: readonly VerdictRow[], style: Style): readonly string[] => {
+  const plain = { ...style, paint: plainPaint }
+  const texts = MARKS.filter(([sign]) => rows.some((row) => row.sign === sign)).map(
+    ([sign, meaning]) => `${signed(sign, plain)}\u00A0${meaning}`,
+  )
+  return texts.length === 0 ? [] : labelled('marks:', texts.join('; '), style, style.paint.dim)
 }
 
 const RECAP_ROWS = 3
