@@ -1,6 +1,8 @@
 /** `check`: for CI. Runs saved counterexamples and random runs, and compares the results with the recorded ones. */
 
+import { countOf } from '#checkers'
 import { check } from '../../runs/commands/check/check-folder.ts'
+import { makeProgress, readProgress } from '../../runs/engine/runner/task-progress.ts'
 import { makeWritable } from '../../runs/files/text-file.ts'
 import { checkExitCode } from '../../runs/output/json/check-json.ts'
 import { checkLine } from '../../runs/output/text/check-text.ts'
@@ -55,16 +57,24 @@ export const command = defineCommand<CheckOptions>({
   async run([folder], options, io) {
     const request = askCheck(folder, options)
     if (options.html !== undefined) makeWritable(options.html)
-    const { signal, showShare, clear, exitCode } = liveCampaign(io)
-    showShare(request.folder, 0)
-    const result = await check({
-      ...request,
-      signal,
-      progress: (share) => showShare(request.folder, share),
-      lock(one, all) {
-        if (options.json !== true) writePage(checkLine(one, all, styleOf(io)), io)
+    const { signal, follow, showShare, clear, exitCode } = liveCampaign(io)
+    // Nobody knows in advance how many runs a lock needs, so there is no share until the first lock is done.
+    const made = makeProgress()
+    follow(() => ({
+      subject: request.folder,
+      phase: `checking, ${countOf(readProgress(made, 'simulated'), 'run')} so far`,
+    }))
+    const result = await check(
+      {
+        ...request,
+        signal,
+        progress: (share) => showShare(request.folder, share),
+        lock(one, all) {
+          if (options.json !== true) writePage(checkLine(one, all, styleOf(io)), io)
+        },
       },
-    })
+      made,
+    )
     clear()
     await printCheck(result, options, io)
     return exitCode(checkExitCode(result))

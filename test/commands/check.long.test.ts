@@ -12,7 +12,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { XMLParser, XMLValidator } from 'fast-xml-parser'
 import type { Log } from 'sarif'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { whileEdited, withLongerLease } from '../support/helpers/edited-locks.ts'
 import { lockSource } from '../support/helpers/lock-source.ts'
 import { locksim } from '../support/helpers/on-a-page.ts'
@@ -101,6 +101,19 @@ describe('check, for people', () => {
   it('shows nothing that a terminal would obey', async () => {
     const { out } = await check()
     expect(out).not.toMatch(/[^\P{Cc}\n]/u)
+  })
+
+  it('counts its runs on the progress line until the first lock is done', async () => {
+    // Each look at the clock is a second later, so that the line is drawn whenever it can be.
+    let nowMs = performance.now()
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1_000))
+    onTestFinished(() => clock.mockRestore())
+    const lines: string[] = []
+    await locksim(['check', folder, '--workers', '1', '--runs', '5', '--effort', '0'], {
+      progress: { columns: 200, show: (line) => lines.push(line) },
+    })
+    expect(lines).toContainEqual(expect.stringMatching(/ checking, [1-9]\d* runs so far$/))
+    expect(lines.filter((line) => line.includes(' 0 %'))).toEqual([])
   })
 
   it('writes with --update, says what, and is green from then on', async () => {

@@ -10,6 +10,7 @@ import type { LockCode } from '../../files/lock-code.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { applyingTo, checkStated } from '../../engine/plan/service-options.ts'
 import type { StatedOptions } from '../../engine/plan/service-options.ts'
+import type { TaskProgress } from '../../engine/runner/task-progress.ts'
 import type { TaskEnd } from '../../user-code/threads/pool.ts'
 import { inOrder } from '../fuzz/schedule.ts'
 import { openWorkers, searchKeptOrFresh } from '../fuzz/workers.ts'
@@ -188,9 +189,13 @@ const runTask = async (
 /**
  * Checks a folder. The number of threads does not affect the result.
  *
+ * @param progress where the runs of all locks are counted
  * @throws InputError if the folder or a file in it is invalid, or cannot be written
  */
-export const check = async (request: CheckRequest): Promise<CheckResult> => {
+export const check = async (
+  request: CheckRequest,
+  progress?: TaskProgress,
+): Promise<CheckResult> => {
   const { folder, workers, update = false, signal } = request
   const { locks, shard, ofAllShards } = await select(request)
   const names = locks.map(({ algorithm }) => algorithm)
@@ -211,7 +216,7 @@ export const check = async (request: CheckRequest): Promise<CheckResult> => {
   const checkOf = async (task: LockTask | LockCheck): Promise<LockCheck | undefined> => {
     if ('verdicts' in task) return task
     const ended = await searchKeptOrFresh(request, (keeping) =>
-      runTask(crew.within({ keeping }), task, cache),
+      runTask(crew.within({ keeping, ...given({ progress }) }), task, cache),
     )
     if ('answer' in ended) return ended.answer
     return ended.lockError.kind === 'closed'

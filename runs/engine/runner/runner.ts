@@ -11,6 +11,7 @@ import type { Detail, DetailOptions, Details } from './details.ts'
 import { keepsPackages, runKept } from './kept-packages.ts'
 import type { Keeping } from './kept-packages.ts'
 import { RecentRuns } from './recall.ts'
+import { countSimulated } from './task-progress.ts'
 import type { TaskProgress } from './task-progress.ts'
 
 /** When a search ends with what it has found. The core reads no clock, so the program around it decides. */
@@ -74,6 +75,7 @@ export class Runner {
   private simulate(plan: Plan, options: RunOptions): RunResult {
     const once = (given: RunOptions): RunResult => {
       this.reset?.()
+      countSimulated(this.progress)
       return simulate(plan, this.algorithm, given)
     }
     // A run with choices from elsewhere cannot be repeated.

@@ -1,11 +1,11 @@
 /** How far a task of a campaign is. It is in shared memory, so that the main thread can read it while the task's thread is busy. */
 
-const FIELDS = ['runs', 'violated', 'isTryingFix', 'written', 'states'] as const
+const FIELDS = ['runs', 'violated', 'isTryingFix', 'written', 'states', 'simulated'] as const
 
 /**
  * `runs`: the runs of a part before the current one. `violated`: a bit for each guarantee that they violated, in the order of `guaranteeNames`.
  * `isTryingFix`: 1 while a repair is tried. `written`: the characters of its confirmed failures, which follow the fields.
- * `states`: those that the exhaustive search of peers has visited.
+ * `states`: those that the exhaustive search of peers has visited. `simulated`: all runs, whatever they were made for.
  */
 type ProgressField = (typeof FIELDS)[number]
 
@@ -30,6 +30,11 @@ export const reportProgress = (
   value: number,
 ): void => {
   if (progress !== undefined) Atomics.store(progress, FIELDS.indexOf(field), value)
+}
+
+/** Counts a run. Several tasks may count in the same progress. */
+export const countSimulated = (progress: TaskProgress | undefined): void => {
+  if (progress !== undefined) Atomics.add(progress, FIELDS.indexOf('simulated'), 1)
 }
 
 /** Reports a failure that a task has confirmed, as plain data. */
