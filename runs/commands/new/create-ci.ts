@@ -22,7 +22,7 @@ import { loadUntrusted } from '../../user-code/threads/load-untrusted.ts'
 import { installForCi } from './install.ts'
 import { generatorsIn, PACKAGE_MANAGERS, shardsIn, workflowTemplate } from './workflow-template.ts'
 import type { CheckedProject } from './workflow-template.ts'
-import { findIgnored } from './ignored-files.ts'
+import { findIgnored, findUntracked } from './ignored-files.ts'
 import { upwards } from '../../user-code/modules/package-file.ts'
 
 /** The options of `locksim new --ci`. */
@@ -174,7 +174,8 @@ export const createCi = async ({ lock, shards, ...request }: NewCiRequest): Prom
     warn(
       `a checkout will lack these files of the lock, which git ignores: ${ignored.files.join(', ')}. Add a step that makes them to ${workflow.path}, or replace them with \`env\` or \`mocks\``,
     )
-  const modules = isPathReference(lock) ? [shown(splitReference(lock).path)] : []
+  const named = isPathReference(lock) ? [splitReference(lock).path] : []
+  const modules = [...new Set([...named, ...(await findUntracked(loaded))].map(shown))]
   return { recorded, workflow, next: commandsAfter(root, project, workflow.path, modules) }
 }
 

@@ -88,3 +88,17 @@ it('`new --ci` warns of any other file that git ignores', async () => {
   execFileSync('git', ['init', '-q'], { cwd: folder })
   expect((await locksim('new --ci ./a.ts')).err).toContain('which git ignores: ./built.js')
 })
+
+it('`new --ci` adds the untracked files that the module imports, and no others', async () => {
+  const { folder, locksim } = commandIn({
+    'a.ts': `import './new.js'\nimport './old.js'\nimport './built.js'\n${lockSource()}`,
+    'new.js': '',
+    'old.js': '',
+    'built.js': '',
+    'unused.js': '',
+    '.gitignore': 'built.js',
+  })
+  execFileSync('git', ['init', '-q'], { cwd: folder })
+  execFileSync('git', ['add', 'old.js'], { cwd: folder })
+  expect((await locksim('new --ci ./a.ts')).out).toContain('git add a.ts new.js counterexamples ')
+})

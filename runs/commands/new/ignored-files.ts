@@ -1,7 +1,7 @@
-/** The files of a lock that a checkout in CI lacks, and the commands that generate them. */
+/** The files of a lock that a checkout in CI lacks, and the commands that generate the ignored ones. */
 
 import { spawnSync } from 'node:child_process'
-import { dirname, relative } from 'node:path'
+import { dirname, relative, resolve } from 'node:path'
 import type { AnyAlgorithm } from '#algorithms'
 import { codeOf } from '../../files/lock-code.ts'
 import { slashed } from '../../files/module-path.ts'
@@ -62,4 +62,13 @@ export const findIgnored = async (lock: AnyAlgorithm) => {
     commands: clients.length === 0 ? [] : [`npx --no prisma generate${schemaOption()}`],
     files: missing.filter((file) => !clients.some((folder) => file.startsWith(folder))),
   }
+}
+
+/** The source files of a lock that git neither tracks nor ignores; none outside of a repository. */
+export const findUntracked = async (lock: AnyAlgorithm): Promise<readonly string[]> => {
+  const files = Object.keys((await codeOf(lock)) ?? {}).filter(isPathReference)
+  const words = ['ls-files', '-z', '--others', '--exclude-standard', '--exclude=node_modules', ':/']
+  const { stdout } = spawnSync('git', words, { encoding: 'utf8', maxBuffer: Infinity })
+  const untracked = new Set((stdout ?? '').split('\0').map((file) => resolve(file)))
+  return files.filter((file) => untracked.has(resolve(file)))
 }
