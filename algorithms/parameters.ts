@@ -35,7 +35,10 @@ export interface ChoiceParameter<Word extends string = string> {
 }
 
 export type ParameterDefinition =
-  DurationParameter | CountParameter | FlagParameter | ChoiceParameter
+  | DurationParameter
+  | CountParameter
+  | FlagParameter
+  | ChoiceParameter
 /** The parameters of one lock. */
 export type ParameterDefinitions = Readonly<Record<string, ParameterDefinition>>
 

@@ -229,7 +229,8 @@ export const dynamodbLease = defineAlgorithm({
       if (read.ok) {
         const found = read.value
         let mayTake:
-          { readonly exists: boolean; readonly where?: Record<string, string | true> } | undefined
+          | { readonly exists: boolean; readonly where?: Record<string, string | true> }
+          | undefined
         if (found === undefined) mayTake = { exists: false }
         else if (found.isReleased === true) mayTake = { exists: true, where: { isReleased: true } }
         else {

@@ -68,7 +68,8 @@ interface OfGuarantee {
 
 /** Options in which `promise` may stand for `guarantee`. */
 type OldOptions<Options extends OfGuarantee> =
-  Options | (Omit<Options, 'guarantee'> & { readonly promise: NonNullable<Options['guarantee']> })
+  | Options
+  | (Omit<Options, 'guarantee'> & { readonly promise: NonNullable<Options['guarantee']> })
 
 const renamed = <Options extends OfGuarantee>(options: OldOptions<Options>): Options => {
   if (!('promise' in options)) return options

@@ -35,7 +35,11 @@ interface Action {
 
 /** Effects that need no waiting. */
 type AtOnce =
-  typeof Op.mark | typeof Op.clock | typeof Op.monotonic | typeof Op.note | typeof Op.act
+  | typeof Op.mark
+  | typeof Op.clock
+  | typeof Op.monotonic
+  | typeof Op.note
+  | typeof Op.act
 
 const isAtOnce = (op: Op): op is AtOnce =>
   op === Op.mark || op === Op.clock || op === Op.monotonic || op === Op.note || op === Op.act

@@ -445,7 +445,11 @@ export type StoreFact = Facts['store-read' | 'store-written' | 'store-refused']
 
 /** Facts about atomic commitment. `node` is the participant or coordinator that says so. */
 export type CommitFact = Facts[
-  'transaction-began' | 'voted' | 'pre-committed' | 'decided' | 'transaction-ended']
+  | 'transaction-began'
+  | 'voted'
+  | 'pre-committed'
+  | 'decided'
+  | 'transaction-ended']
 
 /** Where and when: the fields that every event has. */
 export const STAMP = {

@@ -12,7 +12,12 @@ import { isClaimed } from '../../engine/run/outcome.ts'
 /** A requirement from the article 分布式锁看这篇就够了 (zhisheng, 2018), and whether the lock meets it. */
 export interface Requirement {
   readonly requirement:
-    'one at a time' | 'reentrant' | 'blocking' | 'fair' | 'highly available' | 'fast'
+    | 'one at a time'
+    | 'reentrant'
+    | 'blocking'
+    | 'fair'
+    | 'highly available'
+    | 'fast'
   readonly answer: 'yes' | 'no' | 'not offered' | 'not tested'
   /** The reason, with numbers. */
   readonly because: string

@@ -22,7 +22,8 @@ export interface CheckedProject {
   readonly folder: string
   /** Its lock file, with its folder from the root of the repository; undefined if it has none. */
   readonly lockFile:
-    { readonly name: keyof typeof PACKAGE_MANAGERS; readonly directory: string } | undefined
+    | { readonly name: keyof typeof PACKAGE_MANAGERS; readonly directory: string }
+    | undefined
 }
 
 const REPORTS = '--github --junit locks.xml --sarif locks.sarif --html locks'

@@ -152,7 +152,8 @@ export interface Breach {
   readonly hint?: Hint | undefined
   /** For a rule that guesses at intent: the declaration that settles it. */
   readonly declaration?:
-    { readonly intent: string; readonly inModel?: string; readonly inModule?: string } | undefined
+    | { readonly intent: string; readonly inModel?: string; readonly inModule?: string }
+    | undefined
 }
 
 /** How a hold ended, as plain data. */

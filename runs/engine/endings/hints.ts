@@ -149,4 +149,5 @@ type TextOf<Entry> = Entry extends (detail: never) => infer Text ? Text : Entry
 
 /** A rule can give no other hint, so none is left out of the tests. */
 export type Hint =
-  TextOf<(typeof HINTS)[keyof typeof HINTS]> | (typeof UNTESTED_HINTS)[keyof typeof UNTESTED_HINTS]
+  | TextOf<(typeof HINTS)[keyof typeof HINTS]>
+  | (typeof UNTESTED_HINTS)[keyof typeof UNTESTED_HINTS]

@@ -36,7 +36,8 @@ export const meaningOfRequest = (
   accesses: readonly KeyAccess[],
 ): RequestMeaning => {
   const value = (reply?.ok === true ? reply.value : undefined) as
-    { value?: { path?: string } } | undefined
+    | { value?: { path?: string } }
+    | undefined
   const conflict = reply && CONFLICT.test(readableReply(reply)) && ({ result: 'nothing' } as const)
   if (isSqlQuery(body)) return { ...sqlMeaning(sqlText(body), value as never), ...conflict }
   const fields = Object(body) as {

@@ -44,7 +44,8 @@ export interface LockSection {
   readonly picture: Picture | undefined
   /** What was measured: a label and a text for each row. */
   readonly profile:
-    { readonly title: string; readonly rows: readonly (readonly [string, string])[] } | undefined
+    | { readonly title: string; readonly rows: readonly (readonly [string, string])[] }
+    | undefined
   readonly notes: readonly string[]
   readonly groups: readonly ViolationGroup[]
   readonly coverage: readonly string[]

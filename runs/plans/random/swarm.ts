@@ -199,7 +199,8 @@ const drawKindsMixed = (stream: Stream, setup: LockSetup, menu: Menu): Swarm => 
   if (kinds.length > 0) {
     for (let count = 1 + stream.pick(FAULTS_MAX); count > 0; count--) {
       const fault = faults[pickOne(stream, kinds)].draw(stream, faultTargets) as
-        AnyFaultPlan | undefined
+        | AnyFaultPlan
+        | undefined
       if (fault === undefined) continue
       mixed.push(stream.pick(3) === 0 ? sharpened(stream, fault, targets, latencyOf(shape)) : fault)
     }

@@ -12,7 +12,8 @@ import type { Body, Command } from './protocol.ts'
 
 /** `GET /members`, and whether the answer lists client URLs for the member that has asked. */
 type MembersMessage =
-  { readonly op: 'members' } | { readonly op: 'member-list'; readonly isListed: boolean }
+  | { readonly op: 'members' }
+  | { readonly op: 'member-list'; readonly isListed: boolean }
 
 type MemberInput = Input<Body, PeerMessage<Body, Command> | MembersMessage>
 

@@ -29,11 +29,8 @@ const hasExpiry = ({ options: { expiryTable } }: SqlState, table: string): boole
   expiryTable === '' || expiryTable === table
 
 /** When a row of this table expires, on the wall clock; undefined if it does not. */
-export const rowExpiryMs = (
-  state: SqlState,
-  table: string,
-  columns: Columns,
-): number | undefined => (hasExpiry(state, table) ? timeOf(state, columns) : undefined)
+export const rowExpiryMs = (state: SqlState, table: string, columns: Columns): number | undefined =>
+  hasExpiry(state, table) ? timeOf(state, columns) : undefined
 
 /** The rows of the option `tables` belong to no hold, and there may be thousands. */
 const isOfClient = ({ origin }: Version): boolean => origin.client !== 'tables'

@@ -123,7 +123,8 @@ class Ensemble {
 
   answer(request: unknown): Answer | string | undefined {
     const reply = this.answers.get(request) as
-      { ok: boolean; value: Answer; code: string } | undefined
+      | { ok: boolean; value: Answer; code: string }
+      | undefined
     return reply === undefined ? undefined : reply.ok ? reply.value : reply.code
   }
 

@@ -20,7 +20,11 @@ export interface Stat {
 
 /** The type of a watch event (Watcher.Event.EventType). `None`: the state of the session changed, not a node. */
 export type WatchType =
-  'None' | 'NodeCreated' | 'NodeDeleted' | 'NodeDataChanged' | 'NodeChildrenChanged'
+  | 'None'
+  | 'NodeCreated'
+  | 'NodeDeleted'
+  | 'NodeDataChanged'
+  | 'NodeChildrenChanged'
 
 /** A watch event. */
 export interface WatchEvent {

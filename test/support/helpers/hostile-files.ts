@@ -7,10 +7,7 @@ import { hostileNumber, hostileText } from './hostile-traces.ts'
 const DEPTH_MAX = 20
 
 /** Every place in a JSON value: the object or list, and the key in it. */
-const placesIn = (
-  value: unknown,
-  depth = 0,
-): readonly (readonly [holder: object, key: string])[] =>
+const placesIn = (value: unknown, depth = 0): readonly (readonly [holder: object, key: string])[] =>
   typeof value !== 'object' || value === null || depth > DEPTH_MAX
     ? []
     : Object.keys(value).flatMap((key) => [

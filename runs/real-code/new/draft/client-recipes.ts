@@ -58,7 +58,8 @@ const byMethod =
 
 const byStatements =
   (open: string, [begin, commit, rollback]: readonly string[]) =>
-  (client: string, body: string): string => `const tx = await ${client}.${open}()
+  (client: string, body: string): string =>
+    `const tx = await ${client}.${open}()
 try {
   await tx.${begin}
 ${indent(body)}

@@ -72,7 +72,8 @@ export const zaddWords = (words: Words) => {
 }
 
 export const zaddIn = ([key = '', ...words]: Words):
-  ImmediateRequest | readonly CommandRequest[] => {
+  | ImmediateRequest
+  | readonly CommandRequest[] => {
   const { conditions, increments, countsChanges, scored } = zaddWords(words)
   if (increments || conditions.length > 1) return { op: 'zadd', words: [key, ...words] }
   const [condition] = conditions

@@ -34,7 +34,8 @@ export const unmodelledText = (what: string): string =>
 
 /** Why PostgreSQL may refuse it too: the parser has no rule for it, or it has a name that the model does not know. */
 export type Doubt =
-  { readonly kind: 'syntax' } | { readonly kind: 'type' | 'function'; readonly name: string }
+  | { readonly kind: 'syntax' }
+  | { readonly kind: 'type' | 'function'; readonly name: string }
 
 export class Unmodelled extends SimulationError {
   readonly what: string

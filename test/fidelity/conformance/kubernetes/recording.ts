@@ -34,7 +34,9 @@ export type Request =
 
 /** The object, `deleted`, or why the request was refused. */
 export type Answer =
-  { readonly record: Fields; readonly version: number } | 'deleted' | { readonly error: string }
+  | { readonly record: Fields; readonly version: number }
+  | 'deleted'
+  | { readonly error: string }
 
 export type Recording = readonly (Request & { readonly answer: Answer })[]
 

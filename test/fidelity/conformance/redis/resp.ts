@@ -68,7 +68,8 @@ const encode = (words: readonly string[]): string =>
 
 /** Data received on a connection: an answer, or a published message. */
 export type Heard =
-  { readonly answer: unknown } | { readonly channel: string; readonly message: string }
+  | { readonly answer: unknown }
+  | { readonly channel: string; readonly message: string }
 
 export class Resp {
   /** Data that was received and not taken yet. */

@@ -17,7 +17,8 @@ export const functionEntryName = (name: string): string => `trigger function ${n
 
 export const triggerFunctionNamed = (running: Running, name: TableName) =>
   lookUp(running, { ...name, relname: functionEntryName(name.relname) }) as
-    TriggerFunction | undefined
+    | TriggerFunction
+    | undefined
 
 export const functionOf = (running: Running, { functionId }: Trigger) =>
   functionId === undefined

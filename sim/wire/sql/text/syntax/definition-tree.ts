@@ -92,7 +92,8 @@ export interface ColumnDefinition extends ConstrainedType {
 }
 
 export type TableElement =
-  { readonly ColumnDef: ColumnDefinition } | { readonly Constraint: Constraint }
+  | { readonly ColumnDef: ColumnDefinition }
+  | { readonly Constraint: Constraint }
 
 export interface CreateTable {
   readonly relation: DefinedRelation

@@ -30,7 +30,8 @@ export interface DropTemporary {
 }
 
 export type TemporaryFunctionTree =
-  { readonly CreateFunctionStmt: CreateTemporary } | { readonly DropStmt: DropTemporary }
+  | { readonly CreateFunctionStmt: CreateTemporary }
+  | { readonly DropStmt: DropTemporary }
 
 const parameter = (reader: SqlReader): CreateTemporary['parameters'][number] => {
   if (!reader.take('out')) reader.refuse('CREATE FUNCTION')
