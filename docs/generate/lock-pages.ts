@@ -78,6 +78,15 @@ const parametersOf = ({ parameters }: AnyAlgorithm): string => {
     : table(['parameter', 'type', 'default', 'meaning'], rows)
 }
 
+const examples = new WeakMap<AnyAlgorithm, ReturnType<typeof findExamples>>()
+
+/** They take many runs, so they are kept for a caller that generates the pages twice. */
+const examplesOf = (algorithm: AnyAlgorithm): ReturnType<typeof findExamples> => {
+  const found = examples.get(algorithm) ?? findExamples(algorithm, rowOf(algorithm))
+  examples.set(algorithm, found)
+  return found
+}
+
 const lockPage = (algorithm: AnyAlgorithm): string => {
   const { name, summary, sources } = algorithm
   const row = recordedRow(algorithm)
@@ -99,7 +108,7 @@ const lockPage = (algorithm: AnyAlgorithm): string => {
           '## Results for each fault class',
           `A fault class is one kind of fault, injected at random moments; \`npx locksim list classes\` describes them all. Each class was tested in ${runsOf([row])}, and in the prepared runs whose faults all belong to that class.`,
           EVIDENCE_LEGEND,
-          matrixEvidence({ ...row, examples: findExamples(algorithm, rowOf(algorithm)) }),
+          matrixEvidence({ ...row, examples: examplesOf(algorithm) }),
         ]),
   ])
 }

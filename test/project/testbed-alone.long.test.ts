@@ -48,7 +48,8 @@ const inBoth = (line: string) => Promise.all([whole.locksim(line), testbed.locks
 const withoutTimes = (json: string): unknown =>
   JSON.parse(json, (key, value) => (key === 'elapsedMs' ? undefined : value))
 
-const FEW = '--runs 20 --faults pause --guarantee exclusion/effect --seed 1 --workers 1 --out saved'
+const FEW =
+  '--runs 20 --effort 0 --faults pause --guarantee exclusion/effect --seed 1 --workers 1 --out saved'
 
 const WITH_LUA = `import { algorithmNamed, defineAlgorithm } from 'locksim'
 const lock = algorithmNamed('redis-set-px')
@@ -71,7 +72,7 @@ describe('a build without runs/real-code and sim/wire', () => {
     ['run ./my-lock.ts --scenario gc-pause', 1],
     [`fuzz spring-jdbc-lock ./my-lock.ts ${FEW}`, 1],
     // Nobody has accepted the counterexamples of that campaign.
-    ['check saved --runs 20 --workers 1', 1],
+    ['check saved --runs 20 --effort 0 --workers 1', 1],
   ])('prints the same JSON for %s', async (line, code) => {
     const [expected, found] = await inBoth(`${line} --json`)
     expect(found.err).toBe(expected.err)

@@ -7,6 +7,7 @@ import { given } from '../../engine/plan/defaults.ts'
 import type { Plan, Skip } from '../../engine/plan/plan.ts'
 import { statedFor } from '../../engine/plan/service-options.ts'
 import { Runner } from '../../engine/runner/runner.ts'
+import { remembered } from '../../engine/runner/shortcuts.ts'
 import { plansOfColumn, plansWithoutFault } from './column.ts'
 import type { TableColumn } from './column.ts'
 import { columns } from './columns.ts'
@@ -110,13 +111,14 @@ export const tableLockOf = (algorithm: AnyAlgorithm, settings: TableSettings = {
 }
 
 /** The row of a lock, or the reason why it has none. It takes some hundred runs. */
-export const measureRow = (algorithm: AnyAlgorithm, settings?: TableSettings): LockRow | Skip => {
-  const lock = tableLockOf(algorithm, settings)
-  if ('skip' in lock) return lock
-  const floor = findFloor(lock)
-  const cells = columns.map((column) => measureCell(lock, column, floor))
-  return { lock: lock.base.algorithm, cells }
-}
+export const measureRow = (algorithm: AnyAlgorithm, settings?: TableSettings): LockRow | Skip =>
+  remembered(new Runner(algorithm), ['row', settings], () => {
+    const lock = tableLockOf(algorithm, settings)
+    if ('skip' in lock) return lock
+    const floor = findFloor(lock)
+    const cells = columns.map((column) => measureCell(lock, column, floor))
+    return { lock: lock.base.algorithm, cells }
+  })
 
 /** One cell with its plan, or the reason why the lock has no such cell. */
 export const measureOneCell = (

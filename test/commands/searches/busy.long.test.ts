@@ -7,7 +7,7 @@ import { join, resolve } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { lockSource } from '../../support/helpers/lock-source.ts'
 import { keyLock } from '../../support/helpers/real-module.ts'
-import { randomRuns } from '../../support/runner/search/random-runs.ts'
+import { effortInCi, randomRuns } from '../../support/runner/search/random-runs.ts'
 import { noShortcutsInFile } from '../../support/runner/shortcuts/shortcuts.ts'
 
 noShortcutsInFile()
@@ -57,9 +57,11 @@ const node = (...words: readonly string[]): Promise<Ended> =>
 const locksim = (line: string): Promise<Ended> =>
   node(resolve('bin/locksim.js'), ...line.split(' '))
 
+const EFFORT = `--effort ${effortInCi(0)}`
+
 const COMMANDS = LOCKS.flatMap((lock, index) => [
-  `fuzz ${lock} --runs 20 --faults pause --guarantee exclusion/effect --workers 1 --json`,
-  `check kept-${index} --runs 10 --workers 1`,
+  `fuzz ${lock} --runs 20 --faults pause --guarantee exclusion/effect --workers 1 --json ${EFFORT}`,
+  `check kept-${index} --runs 10 --workers 1 ${EFFORT}`,
 ])
 
 /** How often each command and the matchers run with each lock. */
@@ -71,7 +73,7 @@ describe('on a busy machine', () => {
   it('every command says the same as on an idle one, and the matchers for vitest pass', async () => {
     for (const [index, lock] of LOCKS.entries()) {
       await locksim(
-        `fuzz ${lock} --runs 40 --faults pause --guarantee exclusion/effect --out kept-${index}`,
+        `fuzz ${lock} --runs 40 --faults pause --guarantee exclusion/effect --out kept-${index} ${EFFORT}`,
       )
     }
     const wanted = new Map<string, Ended>()

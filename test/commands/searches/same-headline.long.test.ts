@@ -19,7 +19,7 @@ import { describe, expect, inject, it } from 'vitest'
 import { algorithms } from '#algorithms'
 import { commandIn } from '../../support/helpers/command-in.ts'
 import { headlineIn, partOf } from '../../support/helpers/report-parts.ts'
-import { randomRuns } from '../../support/runner/search/random-runs.ts'
+import { effortInCi, randomRuns } from '../../support/runner/search/random-runs.ts'
 
 const seed = inject('seed')
 
@@ -122,7 +122,7 @@ describe.each(EDITS)('a copy of %s in which "%s" became "%s"', (model, before, a
       execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@b.c', ...words], {
         cwd: folder,
       })
-    const few = `--runs 10 --seed ${seed % 1000}`
+    const few = `--runs 10 --seed ${seed % 1000} --effort ${effortInCi(0)}`
     await locksim(`new mine --from ${model}`)
     await locksim('new --ci ./mine.ts')
     git('init', '--quiet')

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { partTask } from '../../../runs/commands/fuzz/schedule.ts'
 import { GENERATORS } from './search/generators.ts'
-import { SAMPLED_FILES } from './shortcuts/sampled-files.ts'
+import { SAMPLED_FILES, SAMPLED_PAGES } from './shortcuts/sampled-files.ts'
 
 const files = ['sim', 'algorithms', 'checkers', 'runs', 'bin', 'test', 'bench'].flatMap((top) =>
   readdirSync(top, { recursive: true, encoding: 'utf8' }).map((path) => join(top, path)),
@@ -25,8 +25,10 @@ it('no file of npm test skips a test, on any machine', () => {
 it('the search has a generator for each file that can do more than in CI, and no other', () => {
   const isGenerator = (path: string): boolean =>
     path.endsWith('.search.test.ts') ||
-    SAMPLED_FILES.some((name) => path === join(`${name}.test.ts`)) ||
-    /\b(?:randomRuns|answersOn|regressionsOn)\(/.test(readFileSync(path, 'utf8'))
+    SAMPLED_FILES.some(
+      (name) => path === join(`${name}.test.ts`) && !SAMPLED_PAGES.includes(name),
+    ) ||
+    /\b(?:randomRuns|effortInCi|answersOn|regressionsOn)\(/.test(readFileSync(path, 'utf8'))
   expect(files.filter((path) => path.endsWith('.test.ts') && isGenerator(path)).toSorted()).toEqual(
     GENERATORS.map(({ file }) => join(file)).toSorted(),
   )

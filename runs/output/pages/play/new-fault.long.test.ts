@@ -2,8 +2,11 @@
 
 import { describe, expect, it } from 'vitest'
 import { algorithms } from '#algorithms'
+import { EVENTS_MAX } from '../../../commands/play/limits.ts'
 import { lockChoiceOf } from '../../../commands/play/lock-menu.ts'
 import { playRun } from '../../../commands/play/play-run.ts'
+import { parsePlan } from '../../../engine/plan/plan.ts'
+import { run } from '../../../engine/runner/runner.ts'
 import { withAddedFault } from './edit-plan.ts'
 import { NEW_FAULTS, newFault, nodesFor } from './new-fault.ts'
 import type { NewFault } from './new-fault.ts'
@@ -23,16 +26,21 @@ describe('a fault that is added', () => {
     expect(playRun({ plan }, true).controls.faults).toMatchObject([{ tookEffect: true }])
   })
 
-  it.each(runs)('has an effect at once: %s', (_lock, { picture }) => {
+  it.each(runs)('has an effect at once: %s', (lock, { picture }) => {
     // Not all servers wait for a disk.
-    for (const kind of NEW_FAULTS.filter((one) => one.of !== 'servers')) {
+    const added = NEW_FAULTS.filter((one) => one.of !== 'servers').flatMap((kind) => {
       const nodes = nodesFor(kind, picture)
-      for (const node of new Set([nodes[0] ?? '', nodes.at(-1) ?? ''])) {
-        const fault = newFault(kind, node, picture)
-        const plan = withAddedFault({ ...picture.plan, faults: [] }, fault)
-        const [said] = playRun({ plan }, true).controls.faults
-        expect({ kind: kind.name, node, ...said }).toMatchObject({ tookEffect: true })
-      }
+      return [...new Set([nodes[0] ?? '', nodes.at(-1) ?? ''])].map((node) => ({
+        what: `${kind.name} at ${node}`,
+        plan: withAddedFault({ ...picture.plan, faults: [] }, newFault(kind, node, picture)),
+      }))
+    })
+    for (const { what, plan } of added) {
+      const { landed, events } = run(parsePlan(plan), { checkers: [] })
+      expect([what, landed, events < EVENTS_MAX]).toEqual([what, [0], true])
     }
+    // Drawing a page takes ten times as long as its run, so the locks share the faults among them.
+    const { plan } = added[runs.findIndex(([name]) => name === lock) % added.length]!
+    expect(playRun({ plan }, true).controls.faults).toMatchObject([{ tookEffect: true }])
   })
 })

@@ -1,6 +1,6 @@
 /** The test files that `test:release` goes through: one line per generator. */
 
-import { SAMPLED_FILES } from '../shortcuts/sampled-files.ts'
+import { SAMPLED_FILES, SAMPLED_PAGES } from '../shortcuts/sampled-files.ts'
 
 export interface CaseGenerator {
   readonly file: string
@@ -54,7 +54,9 @@ const SEEDED = [
 ]
 
 /** The search takes no shortcuts, so it makes the runs that CI only samples. */
-const ALL = new Set([...SEEDED, ...CAMPAIGNS, ...SAMPLED_FILES])
+const SAMPLED = SAMPLED_FILES.filter((name) => !SAMPLED_PAGES.includes(name))
+
+const ALL = new Set([...SEEDED, ...CAMPAIGNS, ...SAMPLED])
 
 export const GENERATORS: readonly CaseGenerator[] = [...ALL].map((name) => ({
   file: `${name}.test.ts`,

@@ -1,4 +1,4 @@
-/** A search differs from CI in its seed and its numbers of random runs, never in its cases. */
+/** A search differs from CI in its seed, its numbers of random runs and its effort, never in its cases. */
 
 import { inject } from 'vitest'
 
@@ -14,3 +14,6 @@ export const randomRuns = (counts: Readonly<Record<'ci' | 'search', number>>): n
   if (counts.ci < 1) throw new Error('a case must run at least once in CI')
   return inject('isSearch') ? counts.search : counts.ci
 }
+
+/** The `effort` of a systematic search: this one in CI, and the usual one in the search. The file must be listed, too. */
+export const effortInCi = (effort: number): number => (inject('isSearch') ? 1 : effort)
