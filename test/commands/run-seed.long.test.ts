@@ -45,7 +45,7 @@ describe('a run of several locks', () => {
     const { out } = await locksim('run --scenario gc-pause')
     expect(beyondScreen(out)).toEqual([])
     expect(out).toMatch(/^✗ client pause: race on the data \([^)]* redlock,/m)
-    expect(out).toContain('2 broken on purpose')
+    expect(out).toContain('2 faulty by design')
     expect(out).not.toContain('different faults')
   })
 

@@ -13,7 +13,6 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { INSTALLED_NODE } from '../support/helpers/outside-project.ts'
 import { noShortcutsInFile } from '../support/runner/shortcuts/shortcuts.ts'
 
 noShortcutsInFile()
@@ -24,7 +23,7 @@ const RELEASES = join(import.meta.dirname, '../released')
 const check = (release: string, checkout: string, ...options: readonly string[]) =>
   new Promise<string>((resolve) => {
     const words = [join(RELEASES, release, 'check.mjs'), checkout, ...options]
-    execFile(INSTALLED_NODE, words, (_error, out, err) => resolve(out + err))
+    execFile(process.execPath, words, (_error, out, err) => resolve(out + err))
   })
 
 /** A change of the built package that breaks what users have. */

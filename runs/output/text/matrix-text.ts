@@ -249,7 +249,7 @@ const classNotes = ({ algorithm }: MatrixRow, cells: readonly Cell[]): readonly 
 }
 
 const ONLY_RANDOM =
-  'These are random runs with work that fits this lock, so they do not rank it. `describe` adds prepared runs, and the tests that every lock gets.'
+  'These are random runs with work that fits this lock, so they do not rank it. To compare locks under the same faults, use `describe`.'
 
 /** With less room beside the names of the classes, each result begins below its name. */
 const RESULT_COLUMNS_MIN = 36

@@ -126,7 +126,7 @@ const countLines = (rows: readonly TableRow[], style: Style): readonly string[] 
     ([sign, words]) => [rows.filter((row) => signOfRow(row) === sign).length, words] as const,
   )
   const canaries = counts.reduce((left, [count]) => left - count, rows.length)
-  const texts = [...counts, [canaries, 'broken on purpose'] as const]
+  const texts = [...counts, [canaries, 'faulty by design'] as const]
     .filter(([count]) => count > 0)
     .map(([count, words]) => `${count} ${words}`)
   return texts.length === 0 ? [] : hanging('others: ', listed(texts), style)

@@ -9,13 +9,10 @@ import { messagesText, outcomeWithout } from '../../../runs/output/text/explorat
 import { MEMORY_MAX_MB } from '../../../runs/plans/systematic/peers/summary.ts'
 import type { ExplorationSummary } from '../../../runs/plans/systematic/peers/summary.ts'
 
-/** The table has no numbers of states, so a part of the usual budget is enough. */
-const EFFORT = 0.1
-
 const searched = new WeakMap<PeerLock, ExplorationSummary>()
 
 const explorationOf = (lock: PeerLock): ExplorationSummary => {
-  const found = searched.get(lock) ?? examine(new Runner(lock), { effort: EFFORT }).exploration!
+  const found = searched.get(lock) ?? examine(new Runner(lock), {}).exploration!
   searched.set(lock, found)
   return found
 }

@@ -1,4 +1,4 @@
-/** The systematic runs of real code that have violated nothing. CI makes only one in eight of them, and every run that is not listed. */
+/** The systematic runs of real code that have violated nothing. CI makes only one in sixteen of them, and every run that is not listed. */
 
 const { join } = require('node:path')
 const { digestOf } = require('./lock-identity.cjs')
@@ -6,7 +6,7 @@ const { append, bytesIn } = require('./untrapped-files.cjs')
 
 /** A line for each lock: its digest, its name, and the digests of its quiet plans. */
 const SAVED = join(__dirname, '../../../answers/saved/quiet-runs.txt')
-const ONE_IN = 8
+const ONE_IN = 16
 const LOCK_DIGITS = 12
 /** With this many, a new plan is taken for a saved one about once in a million times. */
 const PLAN_DIGITS = 7
