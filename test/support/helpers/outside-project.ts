@@ -49,7 +49,7 @@ export interface OutsideProject {
 }
 
 /** `.ci/run` runs the long tests on a newer Node, which is faster. The packed product is still tested on the installed one. */
-export const INSTALLED_NODE = process.env['LOCKSIM_INSTALLED_NODE'] ?? process.execPath
+const INSTALLED_NODE = process.env['LOCKSIM_INSTALLED_NODE'] ?? process.execPath
 
 /** The environment without the variables that npm and vitest set for this repository. */
 const plainEnvironment = (): NodeJS.ProcessEnv => ({
