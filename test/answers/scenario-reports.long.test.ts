@@ -21,6 +21,7 @@ import { highlightsOf } from '../../runs/explain/story/highlights.ts'
 import { storyOf } from '../../runs/explain/story/story.ts'
 import { describePages } from '../support/helpers/pages.ts'
 import { belowVerdicts, unwrapped } from '../support/helpers/report-parts.ts'
+import { randomRuns } from '../support/runner/search/random-runs.ts'
 import { repairIn, repairLine } from './repair-line.ts'
 
 /** A terminal of 24 lines, with one for the prompt. */
@@ -231,6 +232,9 @@ const redrawing = (script: string, pages: readonly RunPage[]): string =>
 /** The locks of a service share a tab, because opening one takes longer than the pages of a lock. */
 const serviceOf = ({ needs }: AnyAlgorithm): string => Object.keys(needs)[0] ?? 'no service'
 
+/** In CI, the locks share the scenarios among them. The search draws all pages. */
+const PAGES_OF_A_LOCK = randomRuns({ ci: 3, search: scenarios.length })
+
 describePages('the page of each scenario', (browser) => {
   it.each([...new Set(algorithms.map(serviceOf))])(
     'is drawn for the locks on %s, without an error in the console',
@@ -238,8 +242,10 @@ describePages('the page of each scenario', (browser) => {
       // One page of each lock is laid out, but little of it is painted.
       const tab = await browser.open('', '', { viewport: { width: 1280, height: 16 } })
       for (const lock of algorithms.filter((one) => serviceOf(one) === service)) {
-        const pages = reportsOf(lock).map(({ page }) => page)
-        await tab.setContent(pageText(pages[algorithms.indexOf(lock) % pages.length] as RunPage))
+        const all = reportsOf(lock).map(({ page }) => page)
+        const first = algorithms.indexOf(lock) % all.length
+        const pages = [...all.slice(first), ...all.slice(0, first)].slice(0, PAGES_OF_A_LOCK)
+        await tab.setContent(pageText(pages[0] as RunPage))
         const script = await tab.evaluate<string>(
           "document.querySelector('[type=module]').textContent",
         )

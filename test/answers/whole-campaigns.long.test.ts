@@ -21,12 +21,16 @@ import { commandIn } from '../support/helpers/command-in.ts'
 import { beyondScreen, onAPage, widest } from '../support/helpers/on-a-page.ts'
 import { belowVerdicts } from '../support/helpers/report-parts.ts'
 import { typedFor } from '../support/helpers/typed-line.ts'
+import { effortInCi } from '../support/runner/search/random-runs.ts'
 import { answerIn, referenceIn, unwrapped } from './answer-of.ts'
 import { knownLock } from './known/index.ts'
 import { mistakesIn } from './mistakes.ts'
 
 const QUEUE = '../../packages/queues/bullmq-sigterm.sim.ts'
 const SIGNUP = '../operations/apps/signup.sim.mjs'
+
+/** For the slowest kinds. The others have deeper systematic runs in CI, too. */
+const BRIEFLY = `--effort ${effortInCi(0)}`
 
 /** The kind, its code and options, and the exit code once all limits are accepted. */
 const CAMPAIGNS = [
@@ -35,12 +39,12 @@ const CAMPAIGNS = [
   ['a model that releases on SIGTERM', 'release-on-cancel.mjs#early', '--runs 200', 1],
   ['correct code on Redis', 'renewing.sim.mjs', '--runs 100', 0],
   ['defective code on Redis', 'bare-pexpire.sim.mjs', '--runs 100', 1],
-  ['correct code on PostgreSQL', 'pg-rows.sim.mjs#lease', '--runs 60', 0],
-  ['defective code on PostgreSQL', 'pg-rows.sim.mjs#deletesAny', '--runs 60', 1],
+  ['correct code on PostgreSQL', 'pg-rows.sim.mjs#lease', `--runs 60 ${BRIEFLY}`, 0],
+  ['defective code on PostgreSQL', 'pg-rows.sim.mjs#deletesAny', `--runs 60 ${BRIEFLY}`, 1],
   ['a correct scheduler', 'schedulers.mjs#keeps', '--runs 200', 0],
   ['a defective scheduler', 'schedulers.mjs#deletes', '--runs 200', 1],
-  ['a correct queue worker', `${QUEUE}#graceful`, '--runs 10 --faults stop', 0],
-  ['a defective queue worker', `${QUEUE}#forced`, '--runs 10 --faults stop', 1],
+  ['a correct queue worker', `${QUEUE}#graceful`, `--runs 10 --faults stop ${BRIEFLY}`, 0],
+  ['a defective queue worker', `${QUEUE}#forced`, `--runs 10 --faults stop ${BRIEFLY}`, 1],
   ['a correct operation', `${SIGNUP}#repaired`, '--runs 20', 0],
   ['a defective operation', `${SIGNUP}#faulty`, '--runs 20', 1],
 ] as const

@@ -18,7 +18,7 @@ import { setTimeout } from 'node:timers/promises'
 import fc from 'fast-check'
 import { afterAll, describe, expect, it } from 'vitest'
 import { lockSource } from '../../support/helpers/lock-source.ts'
-import { randomRuns } from '../../support/runner/search/random-runs.ts'
+import { effortInCi, randomRuns } from '../../support/runner/search/random-runs.ts'
 import { noShortcutsInFile } from '../../support/runner/shortcuts/shortcuts.ts'
 
 noShortcutsInFile()
@@ -94,7 +94,7 @@ const SUBJECTS: readonly Subject[] = [
 
 const words = ({ lock, runs }: Subject, folder: string): readonly string[] => [
   ...[EXECUTABLE, 'fuzz', lock, '--guarantee', 'ownership', '--faults', 'pause', '--seed', '4'],
-  ...['--runs', String(runs), '--workers', '2', '--out', folder],
+  ...['--runs', String(runs), '--effort', String(effortInCi(0)), '--workers', '2', '--out', folder],
 ]
 
 const nameOf = ({ lock }: Subject): string => lock.replaceAll(/^\.\/|(?:\.sim)?\.\w+$/g, '')

@@ -22,7 +22,9 @@ const COMMANDS = new Map(
 
 const DEFECTIVE = read(import.meta.dirname, '../../examples/shop/src/lock.ts')
 const REPAIRED = DEFECTIVE.replace('owner = this.id', 'owner = `${this.id}:${randomUUID()}`')
-const DIFF_FLAGS = '--runs 50 --faults message --workers 1'
+/** `tutorials.long.test.ts` runs `fuzz` and `check` on the same lock with their default options. */
+const BRIEFLY = '--runs 20 --effort 0 --workers 1'
+const DIFF_FLAGS = '--runs 50 --effort 0 --faults message --workers 1'
 
 describe('somebody who connects a lock with new --real', () => {
   let project: OutsideProject
@@ -61,7 +63,7 @@ describe('somebody who connects a lock with new --real', () => {
 
   it('sees the profile of the repaired lock, and the line that accepts its limits', () => {
     project.write('lock.ts', REPAIRED)
-    const { text } = ask('is it safe?', '--runs 20')
+    const { text } = ask('is it safe?', BRIEFLY)
     expect(text).toContain('lease 10 s, renewed after 2.5 s; a job of 35 s kept the lock')
     expect(text).toContain('next client gets in at once after a release, 10 s after a crash')
     expect(text).toContain("accepts: ['late', 'cut-off', 'forgets', 'failover', 'clock']")
@@ -87,10 +89,10 @@ describe('somebody who connects a lock with new --real', () => {
     const workflow = read(project.folder, '.github/workflows/locks.yml')
     const [check = 'false'] = /npx --no locksim check .*/.exec(workflow) ?? []
     project.write('lock.ts', REPAIRED)
-    expect(project.shell(`${check} --runs 20`).status).toBe(0)
+    expect(project.shell(`${check} ${BRIEFLY}`).status).toBe(0)
     project.write('lock.ts', DEFECTIVE)
     const line = DEFECTIVE.split('\n').findIndex((text) => text.includes('redis.set(')) + 1
-    expect(project.shell(`${check} --runs 20`)).toMatchObject({
+    expect(project.shell(`${check} ${BRIEFLY}`)).toMatchObject({
       status: 1,
       out: expect.stringContaining(`::error file=lock.ts,line=${line},`),
     })
@@ -112,7 +114,7 @@ describe('somebody who connects a lock with new --real', () => {
 
   it('gets a page to show the team', () => {
     project.write('lock.ts', REPAIRED)
-    const { text } = ask('what do I show my team?', '--runs 20 --out found --workers 1')
+    const { text } = ask('what do I show my team?', `${BRIEFLY} --out found`)
     const answer = 'lock: no defect found in its code, but such locks have known limitations.'
     expect(text).toMatch(new RegExp(` ! ${answer} .* html: report/index.html `))
     expect(read(project.folder, 'report/index.html')).toContain(answer)

@@ -19,6 +19,7 @@ const CAMPAIGNS = [
   'test/answers/edits.long',
   'test/answers/published-repairs.long',
   'test/answers/questions.long',
+  'test/answers/scenario-reports.long',
   'test/answers/schedulers.long',
   'test/answers/service.long',
   'test/answers/lock-mutants/lock-mutants.search',
