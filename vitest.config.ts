@@ -6,6 +6,7 @@ import { budgetReporter } from './test/support/runner/budget/budget.ts'
 import { COUNTER } from './test/support/runner/budget/costs.ts'
 import { compiledFiles } from './test/support/runner/compiled-files.ts'
 import { seedOr } from './test/support/runner/seed.ts'
+import { shortLivedPool } from './test/support/runner/short-lived-pool.ts'
 import { SlowFirst } from './test/support/runner/slow-first.ts'
 import { summary } from './test/support/runner/summary.ts'
 import { V8_FLAGS } from './test/support/runner/v8-flags.ts'
@@ -67,6 +68,7 @@ export default defineConfig({
       suite({
         name: 'long',
         include: [named('.long.test.ts')],
+        pool: shortLivedPool,
         isolate: false,
         execArgv: [...V8_FLAGS, '--require', SHORTCUTS],
         setupFiles: runner(
