@@ -123,7 +123,7 @@ describe('campaigns with --service', () => {
     expect(found.length).toBeGreaterThan(2)
     for (const { plan } of found) expect(plan.statedOptions).toEqual({ persistence: 'always' })
     const { out } = await locksim(`fuzz redis-set-px --runs 50 --workers 1 ${ALWAYS}`)
-    expect(out).toContain('50 random runs with persistence=always (')
+    expect(out).toContain('50 random runs with persistence=always;')
     expect(out).toContain(`--seed 0 ${ALWAYS}\n`)
   })
 
