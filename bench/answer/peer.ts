@@ -30,5 +30,3 @@ for (const [name, field] of [
   const ms = (side: 'ours' | 'peer') => median(pairs.map((pair) => pair[side][field])).toFixed(0)
   console.log(`${name}: ${ratio} × (locksim ${ms('ours')} ms, fast-check ${ms('peer')} ms)`)
 }
-const tried = pairs.filter(({ ours }) => ours.out.includes('(tried')).length
-console.log(`seeds with a tried repair: ${tried} of ${SEEDS}`)

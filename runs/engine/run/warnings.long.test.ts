@@ -67,11 +67,12 @@ describe('a release', () => {
   it('that a fault may have kept is not: its client was paused to the end, or is dead', () => {
     const release = (): Process<ReleaseOutcome> => sleepsFor(Infinity)
     const at = { node: 'client-1', event: 'releasing' } as const
-    for (const fault of [
-      { kind: 'pause', node: 'client-1', at, forMs: 1_000_000 },
-      { kind: 'crash', node: 'client-1', at },
+    for (const [fault, kinds] of [
+      // This remark is on the plan, whose pause outlasts the run.
+      [{ kind: 'pause', node: 'client-1', at, forMs: 1_000_000 }, ['ended-early']],
+      [{ kind: 'crash', node: 'client-1', at }, []],
     ] as const) {
-      expect(remarksOn({ release }, { faults: [fault] })).toEqual([])
+      expect(remarksOn({ release }, { faults: [fault] }).map(({ kind }) => kind)).toEqual(kinds)
     }
   })
 })
