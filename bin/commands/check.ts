@@ -58,7 +58,7 @@ export const command = defineCommand<CheckOptions>({
     const request = askCheck(folder, options)
     if (options.html !== undefined) makeWritable(options.html)
     const { signal, follow, showShare, clear, exitCode } = liveCampaign(io)
-    // Nobody knows in advance how many runs a lock needs, so there is no share until the first lock is done.
+    // The number of runs is not known in advance, so the line counts runs until the first lock is done.
     const made = makeProgress()
     follow(() => ({
       subject: request.folder,
