@@ -180,6 +180,23 @@ describe('a written plan without a time limit', () => {
     expect(outcomeUnder(faults, 150_000).whyInconclusive.join()).not.toContain('was over')
   })
 
+  it('does not call the data safe while a holder that will overwrite them is still paused', async () => {
+    const reportUnder = async (horizonMs: object) => {
+      const pause = { kind: 'pause', node: 'client-1', forMs: 240_000 }
+      const plan = {
+        format: PLAN.format,
+        algorithm: 'db-insert-sweeper',
+        clients: 2,
+        workload: { startMs: [0, 5_000] },
+        faults: [{ ...pause, at: { node: 'client-1', event: 'read-returned' } }],
+        ...horizonMs,
+      }
+      return (await locksim(['run', '--plan', JSON.stringify(plan)])).out.replaceAll(/\s+/g, ' ')
+    }
+    expect(await reportUnder({ horizonMs: 400_000 })).toContain('two clients worked at once')
+    expect(await reportUnder({})).toContain('two clients held the lock at once · fencing')
+  })
+
   it('may end in the middle of its rounds if it has one', () => {
     expect(ended(5_000, 20_000).join()).not.toContain('too short')
   })

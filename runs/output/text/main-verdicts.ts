@@ -48,6 +48,8 @@ export interface MainVerdictsInput {
   readonly asked?: string | undefined
   /** What the store checks. */
   readonly fencing: Fencing
+  /** Whether the run ended during a pause or a delay, so that a write may still have been to come. */
+  readonly hasEndedEarly?: boolean
 }
 
 /** A verdict in one sentence. */
@@ -133,6 +135,7 @@ const whatHappened = (input: MainVerdictsInput, name: string, worst: JudgedGuara
     if (guarantee === 'exclusion/effect' && hadTwoHolders) return 'two clients worked at once'
     const isSafe =
       guarantee === 'exclusion/belief' &&
+      input.hasEndedEarly !== true &&
       verdicts.some((one) => one.guarantee === 'exclusion/effect' && one.verdict === 'held') &&
       !verdicts.some((one) => one.guarantee === 'lost-update' && one.verdict === 'violated')
     return checker?.violation && `${checker.violation}${isSafe ? ', but the data stayed safe' : ''}`

@@ -152,9 +152,10 @@ export const fencingLines = (
 const reasonIn = (evidence: string): string => withShortTimes(evidence.replace(/^.*[;:] /, ''))
 
 export const verdictRowsOfRun = (input: RunReportInput) => {
-  const { setup, algorithm, verdicts, answer, asked, plan, landed } = input
+  const { setup, algorithm, verdicts, answer, asked, plan, landed, remarks = [] } = input
   const ending = answer.findings[0]?.ending?.name
   return verdictRows({
+    hasEndedEarly: remarks.some(({ kind }) => kind === 'ended-early'),
     lock: algorithm === undefined ? setup.lock : lockFactsOf(algorithm),
     verdicts: verdicts.map(({ guarantee, verdict, evidence, measures }) => ({
       guarantee,
