@@ -104,6 +104,7 @@ describe('check, for people', () => {
   })
 
   it('counts its runs on the progress line until the first lock is done', async () => {
+    noShortcutsInTest()
     // Each look at the clock is a second later, so that the line is drawn whenever it can be.
     let nowMs = performance.now()
     const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1_000))
