@@ -197,6 +197,20 @@ describe('a written plan without a time limit', () => {
     expect(await reportUnder({})).toContain('two clients held the lock at once · fencing')
   })
 
+  it('does not say that a guarantee held if the run ended during a delay', async () => {
+    const at = { node: 'client-1', event: 'granted' }
+    const plan = {
+      format: PLAN.format,
+      algorithm: 'redis-set-px',
+      clients: 2,
+      faults: [{ ...lateWrite, operation: 'write', byMs: 240_000, at }],
+    }
+    const { code, out } = await locksim(['run', '--plan', JSON.stringify(plan)])
+    expect(out).toMatch(/^\? liveness +inconclusive: no violation so far/m)
+    expect(out).not.toContain('✓')
+    expect(code).toBe(4)
+  })
+
   it('may end in the middle of its rounds if it has one', () => {
     expect(ended(5_000, 20_000).join()).not.toContain('too short')
   })

@@ -73,7 +73,7 @@ describe('locksim matrix', () => {
     expect((await locksim(words)).out).toMatch(/violated: .*exclusion\/effect/)
     const { out } = await locksim(`${words} --fencing all`)
     expect(out).toMatch(/^client-pause +✗ violated: exclusion\/belief \*$/m)
-    expect(out).toMatch(/^tested: .*exclusion\/effect/m)
+    expect(out).toMatch(/^ {2}exclusion\/effect \*? +race on the data$/m)
     expect(out).toContain('--fencing all')
   })
 

@@ -49,11 +49,11 @@ const STOPPED = {
   mishaps: '; stopped after three runs in which the code of a version failed',
 } as const
 
-/** How many plans there were, and why there were no more. */
+/** How many runs there were, and why there were no more. */
 export const plansText = ({ runs, stopped, preparedLeftOut, operations }: DiffResult): string =>
   operations
     ? `${countOf(operations.before.runs + operations.after.runs, 'systematic run')}, and ${countOf(runs, 'random run')} of each version${STOPPED[stopped]}`
-    : `${countOf(runs, 'plan')} run with both versions${STOPPED[stopped]}${preparedLeftOut === 0 ? '' : `; ${countOf(preparedLeftOut, 'more predefined plan')} not run`}`
+    : `compared the versions in ${countOf(runs, 'run')}${STOPPED[stopped]}${preparedLeftOut === 0 ? '' : `, which left out ${countOf(preparedLeftOut, 'prepared run')}`}`
 
 export const diffReport = (input: DiffTextInput, style: Style): string => {
   const { result, isUnchanged, repeat, full, failures } = input

@@ -217,6 +217,8 @@ const sentenceOn = (
   return `${word}, ${verdict === 'held' ? 'though' : 'but'} not claimed${what}${after}`
 }
 
+const ENDED_EARLY = 'inconclusive: no violation so far, but the run ended during a fault'
+
 const rowOf = (input: MainVerdictsInput, name: string, title: string): readonly VerdictRow[] => {
   const own = membersOf(name).flatMap((member) =>
     input.verdicts.filter((one) => one.guarantee === member),
@@ -227,6 +229,8 @@ const rowOf = (input: MainVerdictsInput, name: string, title: string): readonly 
     byVerdict.find(({ verdict, isLimited }) => verdict === 'violated' && isLimited !== true) ??
     byVerdict[0]
   if (worst === undefined) return []
+  if (worst.verdict === 'held' && input.hasEndedEarly === true)
+    return [{ sign: 'unsure', title, verdict: 'inconclusive', text: ENDED_EARLY }]
   const decides = input.broken.some(({ guarantee }) => isAsked(guarantee, name))
   const isViolated = worst.verdict === 'violated'
   const sign =

@@ -127,7 +127,7 @@ const frequencyOf = (
 ): string => {
   const what = inWords ? harmWords(guarantee) : guarantee
   const share = `${what} in ${numeral(violated)} of ${countOf(runs, 'run')}`
-  if (byRecordedSeed) return `${share}, but with a recorded seed:`
+  if (byRecordedSeed) return `${share}; it is rare, but this seed is known to show it:`
   return violated === 0 && example !== undefined
     ? `${what}: no random run showed it, but this run does:`
     : `${share}, e.g.`
@@ -194,19 +194,9 @@ const scopesOf = (cells: readonly Cell[]): Scopes => {
   ).filter(([, own]) => own.length > 0)
 }
 
-const scopeLines = (algorithm: AnyAlgorithm, scopes: Scopes, style: Style): readonly string[] =>
-  scopes.flatMap(([scope, own]) =>
-    indented(
-      0,
-      `${scope}: ${listed(own.map((one) => starred(algorithm, one)))}`,
-      style,
-      style.paint.dim,
-    ),
-  )
-
 const GUARANTEE_COLUMNS = 22
 
-/** The same with a line for each guarantee, which names the harm that stands for it in the results. */
+/** A line for each guarantee, with the harm that its violation does. */
 const harmLines = (algorithm: AnyAlgorithm, scopes: Scopes, style: Style): readonly string[] => {
   const { dim } = style.paint
   return [
@@ -314,7 +304,7 @@ export const matrixOfLock = (
     ...lines,
     '',
     ...(legend.length === 0 ? [] : indented(0, listed(legend), style, paint.dim)),
-    ...(inWords ? harmLines : scopeLines)(algorithm, scopesOf(cells), style),
+    ...harmLines(algorithm, scopesOf(cells), style),
     ...notes.flatMap((note) => indented(0, note, style, paint.dim)),
     ...failuresOf(row, style, asked),
   ])
