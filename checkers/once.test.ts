@@ -36,6 +36,22 @@ const hindering = (nodes: readonly string[], more: Partial<FaultReach> = {}) => 
   hindrances: [{ nodes, isMomentary: false, lingersMs: 0, ...more }],
 })
 
+describe('due times that no run could have', () => {
+  const granted = (node: string, dueMs: number) =>
+    turn(0, node, 'works').map((event) => ('dueMs' in event ? { ...event, dueMs } : event))
+
+  it('do not keep the checker busy if a grant is far behind its request', () => {
+    const late = turn(0, one, 'works').map((event) =>
+      event.kind === 'granted' ? { ...event, dueMs: 1e100 } : event,
+    )
+    expect(judged([late]).measures).toMatchObject({ twice: 0, missed: 0 })
+  })
+
+  it('do not keep it busy if they are too large to count on from', () => {
+    expect(judged([granted(one, 1e100), granted(two, 1e100)]).measures).toMatchObject({ twice: 1 })
+  })
+})
+
 describe('repeated work', () => {
   it('names both clients and the due time', () => {
     const { witness, measures } = judged(dueRun('works').events)

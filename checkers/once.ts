@@ -110,17 +110,28 @@ const readSchedule = (facts: readonly FactEvent[]): Schedule => {
   return { works, schedules }
 }
 
-/** Gives each work a due time of its own, among those that `isWanted` accepts. Returns these, and the works that are left over. */
-const match = (works: readonly Work[], everyMs: number, isWanted: (dueMs: number) => boolean) => {
+/** Gives each work the first of its due times that no other work has. Returns these, and the works that are left over. */
+const match = (works: readonly Work[], dueTimesOf: (work: Work) => Iterable<number>) => {
   const taken = new Map<number, Work>()
   const spare: Work[] = []
+  const firstFree = (work: Work): number | undefined => {
+    for (const dueMs of dueTimesOf(work)) if (!taken.has(dueMs)) return dueMs
+    return undefined
+  }
   for (const work of works.toSorted((one, other) => one.lastMs - other.lastMs)) {
-    let dueMs = work.firstMs
-    while (dueMs <= work.lastMs && (taken.has(dueMs) || !isWanted(dueMs))) dueMs += everyMs
-    if (dueMs <= work.lastMs) taken.set(dueMs, work)
-    else spare.push(work)
+    const dueMs = firstFree(work)
+    if (dueMs === undefined) spare.push(work)
+    else taken.set(dueMs, work)
   }
   return { taken, spare }
+}
+
+/** The due times that a work may count for. In an edited trace, they can be so large that adding the interval changes nothing. */
+function* dueTimesIn({ firstMs, lastMs }: Work, everyMs: number): Generator<number, void, void> {
+  for (let dueMs = firstMs; dueMs <= lastMs; dueMs += everyMs) {
+    yield dueMs
+    if (dueMs + everyMs <= dueMs) return
+  }
 }
 
 /** Whether a fault held up a client, or came between it and the servers, at some time in a period. */
@@ -252,9 +263,14 @@ const checkOnce = (
 ): Finding => {
   const schedule = readSchedule(facts)
   const begun = [...schedule.works.values()]
-  const { taken: done, spare } = match(begun.filter(isCompleted), everyMs, () => true)
+  const { taken: done, spare } = match(begun.filter(isCompleted), (work) =>
+    dueTimesIn(work, everyMs),
+  )
   const { chances, open } = findChances(schedule, header, watchHindrances(header, facts), end)
-  const { taken: served } = match(begun, everyMs, (dueMs) => chances.has(dueMs))
+  const wanted = [...chances.keys()].sort((one, other) => one - other)
+  const { taken: served } = match(begun, ({ firstMs, lastMs }) =>
+    wanted.filter((dueMs) => dueMs >= firstMs && dueMs <= lastMs),
+  )
   const missed = [...chances].filter(([dueMs]) => !served.has(dueMs))
 
   const clientsAt = new Map<number, Set<string>>()
