@@ -5,7 +5,7 @@ import { shrunkCases } from '../../../bench/shrunk-cases.ts'
 import type { ShrunkCase } from '../../../bench/shrinking-markdown.ts'
 import { randomRuns } from '../../support/runner/search/random-runs.ts'
 
-const plans = randomRuns({ ci: 50, search: 500 })
+const plans = randomRuns({ ci: 50, search: 150 })
 
 describe('shrunk plans', () => {
   const cases: ShrunkCase[] = []

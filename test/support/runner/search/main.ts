@@ -21,7 +21,9 @@ const LANES_MAX = 4
 const command = new Command('npm run test:release --')
   .argument('[generators...]', 'parts of their paths (default: all)')
   .addOption(
-    new Option('--time <time>', 'time limit').argParser(duration).default(duration('45m'), '45m'),
+    new Option('--time <time>', 'time limit')
+      .argParser(duration)
+      .default(duration('45m'), '45m, or until each generator has had a turn'),
   )
   .option('--seed <n>', 'random seed (default: a new one)', wholeNumber(0, TEST_SEEDS - 1))
   .addOption(new Option('--resume', 'continue the last search').conflicts(['seed', 'case']))
@@ -85,6 +87,7 @@ const search = async (): Promise<number> => {
     words: [...CONFIG, '--reporter', 'dot'],
     log: LOG,
     timeMs: options.time,
+    waitsForAll: command.getOptionValueSource('time') === 'default',
     lanes: Math.min(LANES_MAX, availableParallelism()),
     interrupt: interrupt.signal,
     print: console.log,

@@ -18,7 +18,7 @@ const searchOf = (tests: Readonly<Record<string, string>>) => {
   const log = join(folder, 'log')
   const generators = files.map(([file]) => ({ file, isSeeded: file.startsWith('seeded') }))
   beginLog(log, 7)
-  return async ({ turns = Infinity, timeMs = 3_600_000 } = {}) => {
+  return async ({ turns = Infinity, timeMs = 3_600_000, waitsForAll = false } = {}) => {
     const stop = new AbortController()
     const print = () => --turns === 0 && stop.abort()
     const dropped = await takeTurns({
@@ -26,6 +26,7 @@ const searchOf = (tests: Readonly<Record<string, string>>) => {
       words: ['--root', folder],
       log,
       timeMs,
+      waitsForAll,
       lanes: 1,
       interrupt: stop.signal,
       print,
@@ -48,6 +49,14 @@ describe('a search', () => {
     const { passed, lines } = await search({ turns: 2 })
     expect(passed.slice(3)).toEqual(['a 7', 'x 100010'])
     expect(lines).toContain('Cases: 5, failures: 0. Generators with a whole lap: 2 of 2.')
+  })
+
+  it('outlasts its default time until each generator has had its turn, and then ends', async () => {
+    const search = searchOf({ seeded: "it('x', () => {})", 'seeded-too': "it('y', () => {})" })
+    expect(await search({ timeMs: 1, waitsForAll: true })).toMatchObject({
+      passed: ['x 7', 'y 7'],
+      exitCode: 0,
+    })
   })
 
   it('goes on after a failure, a crash and a broken file, and says how to repeat each', async () => {

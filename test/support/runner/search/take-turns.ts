@@ -13,6 +13,8 @@ export interface SearchRequest {
   /** The search continues where this log ends. */
   readonly log: string
   readonly timeMs: number
+  /** Whether the search outlasts its time, if a generator has not had its turn yet. */
+  readonly waitsForAll?: boolean
   readonly lanes: number
   readonly interrupt: AbortSignal
   readonly print: (text: string) => void
@@ -35,16 +37,26 @@ export const takeTurns = async ({
   words,
   log,
   timeMs,
+  waitsForAll = false,
   lanes,
   interrupt,
   print,
 }: SearchRequest): Promise<Dropped> => {
   const deadline = new AbortController()
-  const timer = setTimeout(() => deadline.abort(), timeMs)
   const signal = AbortSignal.any([interrupt, deadline.signal])
   const { seed: firstSeed } = readLog(log)
   const [served, running] = [new Set<string>(), new Set<string>()]
   const dropped: Dropped = new Map()
+
+  let isTimeUp = false
+  const endIfDue = (): void => {
+    const isWaiting = waitsForAll && served.size < generators.length
+    if (isTimeUp && !isWaiting) deadline.abort()
+  }
+  const timer = setTimeout(() => {
+    isTimeUp = true
+    endIfDue()
+  }, timeMs)
 
   const next = (): CaseGenerator | undefined => {
     const { entries } = readLog(log)
@@ -94,6 +106,7 @@ export const takeTurns = async ({
       await takeTurn(one)
       running.delete(one.file)
       served.add(one.file)
+      endIfDue()
     }
   }
   await Promise.all(Array.from({ length: lanes }, lane))
