@@ -124,6 +124,8 @@ describe('locksim run', () => {
   it('holds, with exit code 0, where nothing goes wrong', async () => {
     const { code, out } = await locksim('run redlock --scenario calm')
     expect(out).toMatch(/^✓ redlock: held in this run /m)
+    // Otherwise the grants would seem to overlap.
+    expect(out).toMatch(/^steps: --full shows the releases and \d+ other events/m)
     expect(code).toBe(0)
   })
 

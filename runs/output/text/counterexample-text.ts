@@ -62,6 +62,9 @@ export const headlineText = ({ headline, remarks, original }: ShownFailure): str
     ...(original === undefined ? [] : [`The built-in ${original} has it too.`]),
   ].join(' ')
 
+const releasesIn = ({ rows }: Story): number =>
+  rows.filter(({ kind }) => kind === 'releasing').length
+
 /** Some rows of a story: the table of an operation's requests, or else one sentence each. */
 export const highlightLines = (
   all: Story,
@@ -75,7 +78,10 @@ export const highlightLines = (
 ): readonly string[] => {
   if (all.about === 'operation') return storyText(highlights, style).trimEnd().split('\n')
   const leftOut = all.rows.length - highlights.rows.length
-  return stepLines({ steps: stepsOf(highlights, furtherSteps), sign, leftOut, hasFull }, style)
+  const releasesLeftOut =
+    highlights.clashes.length === 0 && releasesIn(highlights) === 0 ? releasesIn(all) : 0
+  const steps = stepsOf(highlights, furtherSteps)
+  return stepLines({ steps, sign, leftOut, releasesLeftOut, hasFull }, style)
 }
 
 /** The steps of a failure: the evidence of a defect, or else the rows that explain the violation. */

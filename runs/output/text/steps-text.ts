@@ -17,6 +17,8 @@ export interface StepsInput {
   /** How many events are not shown, and whether `--full` of this command shows them. */
   readonly leftOut?: number
   readonly hasFull?: boolean | undefined
+  /** How many of these are releases, if the grants would seem to overlap without them. */
+  readonly releasesLeftOut?: number
   /** The file that the report names anyway, so that its lines need only their numbers. */
   readonly file?: string | undefined
   /** Whether the steps name the nodes of peers. */
@@ -25,10 +27,17 @@ export interface StepsInput {
 
 const TIME_COLUMNS_MIN = 5
 
-const headOf = (
-  { steps, sign, harm, leftOut = 0, hasFull = false, namesPeers = false }: StepsInput,
-  style: Style,
-): string => {
+const leftOutText = ({ leftOut = 0, releasesLeftOut = 0, hasFull = false }: StepsInput): string => {
+  const others = leftOut - releasesLeftOut
+  const events =
+    releasesLeftOut > 0
+      ? `the releases and ${countOf(others, 'other event')}`
+      : countOf(leftOut, hasFull ? 'more event' : 'event')
+  return hasFull ? `--full shows ${events}` : `${events} left out`
+}
+
+const headOf = (input: StepsInput, style: Style): string => {
+  const { steps, sign, harm, leftOut = 0, namesPeers = false } = input
   const hasHarm = harm !== undefined || steps.some(({ isHarm }) => isHarm)
   const marks = [
     ...(steps.some(({ isFault }) => isFault) ? [`${style.glyphs.fault} is an injected fault`] : []),
@@ -37,13 +46,7 @@ const headOf = (
       : []),
   ]
   return [
-    ...(leftOut > 0
-      ? [
-          hasFull
-            ? `--full shows ${countOf(leftOut, 'more event')}`
-            : `${countOf(leftOut, 'event')} left out`,
-        ]
-      : []),
+    ...(leftOut > 0 ? [leftOutText(input)] : []),
     ...(marks.length > 0 ? [marks.join(', ')] : []),
     ...(namesPeers ? ['node 0 is client-1 in plans'] : []),
   ].join('; ')

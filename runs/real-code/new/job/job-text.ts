@@ -59,7 +59,7 @@ const bodyLines = (
 
 const setupLines = (body: readonly string[]): readonly string[] => [
   'export const setup = async () => {',
-  '  // TODO: in setup, create the data that exist before the first job.',
+  '  // TODO: check that setup creates the data that exist before the first job.',
   ...body,
   '}',
 ]
