@@ -100,7 +100,7 @@ export const lostUpdate = defineChecker({
   code: 'up',
   kind: 'safety',
   summary: 'the protected counter ends with as many increments as were acknowledged',
-  violation: 'the counter ended up wrong',
+  violation: 'the stored data ended up wrong',
   source: 'Jepsen, the analysis of etcd 3.4.3 (2020), on updates protected by a lock',
   fencingHelps: true,
   sees: ['store-written', 'store-reset', 'write-acknowledged', 'write-unknown'],

@@ -263,8 +263,7 @@ export const ownership = defineChecker({
   guarantee: 'ownership',
   code: 'ow',
   kind: 'safety',
-  summary:
-    'no client ends or renews a lock that is not its own, by a release or from a background task',
+  summary: 'no client ends or renews a lock that is not its own, not even from a background task',
   violation: 'a request ended or renewed a lock that was not its own',
   source:
     'redis.io, "Distributed Locks with Redis": why a client must not remove a lock created by another; Jepsen OwnerAwareMutex',

@@ -50,7 +50,7 @@ export const TTL_FLAG = [
 
 export const DUE_FLAG = [
   '--due <time>',
-  'simulate a cron job that is due at this interval, e.g. 5m: each client asks for the lock once whenever the job is due; with 5m,until-done, clients keep asking until the job is done',
+  'simulate a cron job; with "5m", each client tries to get the lock once every 5 minutes; with "5m,until-done", clients retry until the job is done',
   readDue,
 ] as const
 

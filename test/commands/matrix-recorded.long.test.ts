@@ -65,7 +65,7 @@ describe('a matrix of built-in locks', () => {
   it('says that a recorded seed found it, and prints a command that repeats it', async () => {
     const { out } = await matrix(RARE)
     expect(out.replaceAll(/\s+/g, ' ')).toContain(
-      'exclusion/effect in 0 of 3 runs; it is rare, but this seed is known to show it:',
+      'exclusion/effect: too rare for 3 runs, but this seed shows it:',
     )
     expect(oneLine(out)).toContain('plus the seeds that are known to fail')
     const repeat = /npx locksim (run .*)/.exec(out)?.[1] ?? ''

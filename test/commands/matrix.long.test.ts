@@ -137,7 +137,7 @@ describe('Ctrl-C', () => {
     expect(code).toBe(130)
     expect(err).toContain('interrupted after 50 %;')
     expect(out).toMatch(/up to 400 runs for each fault class/)
-    expect(out).toMatch(/exclusion\/effect in \d+ of 200 runs/)
+    expect(out).toMatch(/exclusion\/effect was violated in \d+ of 200 runs/)
     expect(out).not.toContain('failover')
   })
 

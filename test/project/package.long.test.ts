@@ -87,7 +87,7 @@ describe('the package', () => {
   it('shows in a matrix what only a seed of its recorded table finds', () => {
     const words = 'locksim matrix redlock --under server-loss --seeds 1'.split(' ')
     const { status, out } = project.exec('npx', ...words)
-    expect(out).toContain('0 of 1 run; it is rare, but this seed')
+    expect(out).toContain('too rare for 1 run')
     expect(status).toBe(1)
   })
 

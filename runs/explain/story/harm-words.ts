@@ -8,7 +8,7 @@ const HARMS: Readonly<Record<string, string>> = {
   'exclusion/validity': 'valid leases overlap',
   'exclusion/effect': 'race on the data',
   fencing: 'tokens out of order',
-  'lost-update': 'wrong counter value',
+  'lost-update': 'wrong stored value',
   ownership: 'wrong lock ended or renewed',
   reentrancy: 'nested locking fails',
   once: 'job missed or repeated',

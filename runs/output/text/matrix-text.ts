@@ -126,11 +126,11 @@ const frequencyOf = (
   inWords: boolean,
 ): string => {
   const what = inWords ? harmWords(guarantee) : guarantee
-  const share = `${what} in ${numeral(violated)} of ${countOf(runs, 'run')}`
-  if (byRecordedSeed) return `${share}; it is rare, but this seed is known to show it:`
-  return violated === 0 && example !== undefined
-    ? `${what}: no random run showed it, but this run does:`
-    : `${share}, e.g.`
+  if (byRecordedSeed)
+    return `${what}: too rare for ${countOf(runs, 'run')}, but this seed shows it:`
+  if (violated === 0 && example !== undefined)
+    return `${what}: no random run showed it, but this run does:`
+  return `${what}${inWords ? '' : ' was violated'} in ${numeral(violated)} of ${countOf(runs, 'run')}, e.g.`
 }
 
 const star = (algorithm: AnyAlgorithm, guarantee: string): string =>
@@ -174,7 +174,7 @@ const resultsOf = (
   ].toSorted(([one], [other]) => Number(one === 'good') - Number(other === 'good'))
 }
 
-const SCOPES = ['tested', 'tested under some faults', 'untested', 'not offered'] as const
+const SCOPES = ['tested', 'not tested under every fault', 'untested', 'not offered'] as const
 
 type Scopes = readonly (readonly [(typeof SCOPES)[number], readonly string[]])[]
 
@@ -185,7 +185,7 @@ const scopesOf = (cells: readonly Cell[]): Scopes => {
     const own = ran.filter((cell) => cell.guarantee === guarantee)
     const tested = own.filter(({ verdict }) => verdict === 'held' || verdict === 'violated')
     if (tested.length > 0)
-      return tested.length === own.length ? 'tested' : 'tested under some faults'
+      return tested.length === own.length ? 'tested' : 'not tested under every fault'
     return own.every(({ verdict }) => verdict === 'not offered') ? 'not offered' : 'untested'
   }
   const guarantees = [...new Set(ran.map(({ guarantee }) => guarantee))]

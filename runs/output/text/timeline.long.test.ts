@@ -59,7 +59,7 @@ describe('the timeline of a run', () => {
                           weaker claim that valid leases never overlap
       · fencing           not offered: the lock issues no tokens
       ✓ liveness          held, as the lock claims: a free lock was granted in time
-      ~ lost-update       violated, but not claimed: the counter ended up wrong
+      ~ lost-update       violated, but not claimed: the stored data ended up wrong
 
       ✗ redlock violates mutual exclusion: client-1 was paused for 15 s, longer than
         its lease; then it overwrote the value that client-2 had written. This is a
