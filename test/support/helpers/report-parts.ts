@@ -4,7 +4,8 @@ export const unwrapped = (text: string): string => text.replaceAll(/\s+/g, ' ').
 
 /** The first sentence of the form `lock violates guarantee: what happened.` that begins a line. */
 export const headlineIn = (report: string): string | undefined => {
-  const [paragraph = ''] = /^\S+ \S+ violates [^:\n]+:.*(?:\n {2}.*)*/m.exec(report) ?? []
+  const [paragraph = ''] =
+    /^\S+ \S+ violates (?:[^:\n]|\n {2})+:.*(?:\n {2}.*)*/m.exec(report) ?? []
   return /^\S+ (.*?\.)(?= [A-Za-z]|$)/.exec(unwrapped(paragraph))?.[1]
 }
 
