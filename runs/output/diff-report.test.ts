@@ -132,7 +132,7 @@ describe('the report of a comparison', () => {
 
   it('names what both versions violate, so that "no worse" does not look like "held"', () => {
     const report = text(inputOf([]))
-    expect(unwrapped(report)).toContain('both violate mutual exclusion')
+    expect(unwrapped(report)).toContain('both versions violate mutual exclusion')
     expect(report).toContain('✓ my-lock is no worse than main in these runs (evidence, not proof)')
     expect(diffJson(inputOf([])).violatedByBoth).toEqual(['exclusion/effect'])
   })

@@ -70,7 +70,7 @@ describe('check, for people', () => {
     expect(code).toBe(1)
     expect(err).toBe('')
     expect(out).toMatch(
-      /^✗ {2}redis-set-px {2}1 difference in 1 counterexample, \d+ systematic runs, 5\s+random\s+runs\n/,
+      /^✗ {2}redis-set-px {2}1 problem; checked: 1 counterexample, \d+ systematic runs, 5\s+random\s+runs\n/,
     )
     expect(out).toContain('  exclusion/effect should hold: still violated, by the same run')
     expect(out).toContain('▶ client-1 is paused for 15 s')
@@ -127,7 +127,7 @@ describe('check, for people', () => {
     const again = await locksim(line)
     expect(again).toMatchObject({ code: 0, err: '' })
     expect(again.out).toMatch(
-      /^✓ {2}redis-set-px {2}as recorded: \d+ counterexamples?, \d+ systematic runs, 5\s+random\s+runs\n {2}searched: .*\n {2}left out: .*\n$/,
+      /^✓ {2}redis-set-px {2}as recorded: \d+ counterexamples?, \d+ systematic runs, 5\s+random\s+runs\n {2}The search aimed .*\n {2}It skipped .*\n$/,
     )
     expect((await locksim([...line, '--update'])).out).toContain('nothing was written')
   })
@@ -343,7 +343,7 @@ describe('check of a lock in the project', () => {
     expect(out.match(/^(?:✗ | {2})exclusion\/effect should hold/gm)?.length).toBeGreaterThan(1)
     expect(lines[1]).toMatch(/%0AAlso at this line:%0A- exclusion\/effect violated: /)
     expect(lines[0]).toContain('ownership violated::')
-    expect(lines[2]).toContain('fencing untested::fencing should hold, but not offered now')
+    expect(lines[2]).toContain('fencing untested::fencing should hold, but it is not offered now')
   })
 
   it('reports the same lines as SARIF, with one result for each guarantee', async () => {

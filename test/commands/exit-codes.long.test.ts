@@ -36,8 +36,8 @@ const SAYS_FAIR = moduleOf('says-fair', { claims: `[{ guarantee: 'fairness', fro
 
 /** The last line that begins with a sign. */
 const concluded = (out: string): string => {
-  const lines = out.trimEnd().split('\n')
-  return lines.findLast((line) => /^[✓✗⊘~?!]/u.test(line)) ?? ''
+  const statements = out.trimEnd().replaceAll('\n  ', ' ').split('\n')
+  return statements.findLast((line) => /^[✓✗⊘~?!]/u.test(line)) ?? ''
 }
 
 describe('a store that checks tokens, for a lock that gives none', () => {
@@ -121,7 +121,7 @@ describe('a violation of what a lock does not document', () => {
     expect(full.code).toBe(0)
     expect(full.out).toMatch(/^✗ exclusion\/belief +violated/m)
     expect(concluded(full.out)).toBe(
-      '~ exclusion/belief was violated, which etcd-mutex does not document',
+      '~ exclusion/belief (too many holders) was violated, but etcd-mutex does not claim that guarantee',
     )
   })
 
@@ -132,7 +132,7 @@ describe('a violation of what a lock does not document', () => {
     const { code, out } = await locksim(line)
     expect(code).toBe(0)
     expect(out).toMatch(
-      /^~ (?:mutual exclusion +violated|.*exclusion\/belief was violated, which)/m,
+      /^~ (?:mutual exclusion +violated|.*exclusion\/belief \(too many holders\) was violated, but)/m,
     )
   })
 

@@ -180,7 +180,13 @@ const ofVerdict = (one: Case, context: CheckBasis): readonly CheckDifference[] =
   const isWanted =
     recorded === 'held' || (record === undefined && (isDoubtful || (decides && files.length > 0)))
   if (isWanted && now !== 'held') {
-    return [difference('untested', guarantee, `${was}, but ${now} now`)]
+    return [
+      difference(
+        'untested',
+        guarantee,
+        `${was}, but ${now === 'untested' ? 'no run tests it' : `it is ${now}`} now`,
+      ),
+    ]
   }
   // With other runs than the recorded ones, other verdicts are no difference.
   return record !== undefined && isSameBudget(record, budget)

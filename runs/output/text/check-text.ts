@@ -97,8 +97,11 @@ const resultLine = (check: LockCheck, all: readonly string[], style: Style): str
       ),
     )
   if (differences.length > 0) {
-    const count = countOf(differences.length, 'difference')
-    return line(signOfDifferences(differences), `${count} in ${tested}`)
+    const found =
+      recorded === undefined
+        ? countOf(differences.length, 'problem')
+        : `${countOf(differences.length, 'difference')} from the record`
+    return line(signOfDifferences(differences), `${found}; checked: ${tested}`)
   }
   const passed = warningsOfCheck(check).length === 0 ? 'good' : 'aside'
   if (update !== undefined) return line(passed, `checked: ${tested}`)
@@ -106,7 +109,7 @@ const resultLine = (check: LockCheck, all: readonly string[], style: Style): str
   if (recorded !== undefined) return line(passed, `as recorded: ${tested}`)
   return violated.length === 0 || operation !== undefined
     ? line(passed, `held: ${tested}`)
-    : line('aside', `not documented, and violated: ${listOf(violated)}; ${tested}`)
+    : line('aside', `violated, but not claimed: ${listOf(violated)}; checked: ${tested}`)
 }
 
 /** What is shown of the differences besides their messages. */

@@ -6,6 +6,7 @@ import type { LockCheck } from '../../commands/check/lock-task.ts'
 import { parsePlan, PLAN_FORMAT } from '../../engine/plan/plan.ts'
 import { outcomeOf } from '../../engine/run/outcome.ts'
 import type { ExitCode } from '../../engine/run/outcome.ts'
+import { difference } from '../../commands/check/differences.ts'
 import { checkLine } from './check-text.ts'
 import { conclusion, conclusionText } from './conclusion.ts'
 import type { ConclusionInput } from './conclusion.ts'
@@ -40,11 +41,13 @@ describe('a conclusion', () => {
   it('is a success only where nothing was violated', () => {
     expect(concluded(held)).toBe('✓ held in this run (evidence, not proof)')
     expect(concluded(held, verdict('fairness', 'violated'))).toBe(
-      '~ fairness was violated, which my-lock does not document',
+      '~ fairness (a waiter is overtaken) was violated, but my-lock does not claim that guarantee',
     )
     expect(
       concluded(held, verdict('exclusion/belief', 'violated'), verdict('fairness', 'violated')),
-    ).toBe('~ exclusion/belief and fairness were violated, which my-lock does not document')
+    ).toBe(
+      '~ exclusion/belief (too many holders) and fairness (a waiter is overtaken) were violated, but my-lock does not claim them',
+    )
   })
 
   it('does not say that nothing was violated where something was', () => {
@@ -53,7 +56,7 @@ describe('a conclusion', () => {
       '? no violation, but this run is inconclusive: ownership is untested',
     )
     expect(concluded(untested, verdict('fairness', 'violated'))).toBe(
-      '? fairness was violated, which my-lock does not document; apart from that, this run is inconclusive: ownership is untested',
+      '? fairness (a waiter is overtaken) was violated, but my-lock does not claim that guarantee; apart from that, this run is inconclusive: ownership is untested',
     )
   })
 
@@ -121,8 +124,16 @@ describe('the line of a check', () => {
     expect(lineOf({})).toBe('✓  my-lock  held: 0 counterexamples, 5 random runs')
     const verdicts = { ...check.verdicts, fairness: 'violated' } as const
     expect(lineOf({ verdicts })).toBe(
-      '~  my-lock  not documented, and violated: fairness; 0 counterexamples, 5 random runs',
+      '~  my-lock  violated, but not claimed: fairness; checked: 0 counterexamples, 5 random runs',
     )
     expect(lineOf({ verdicts, recorded: verdicts })).toContain('✓  my-lock  as recorded')
+  })
+
+  it('speaks of differences only if there is a record to differ from', () => {
+    const differences = [difference('untested', 'fencing', 'fencing should hold')]
+    expect(lineOf({ differences })).toContain('my-lock  1 problem; checked: 0 counterexamples')
+    expect(lineOf({ differences, recorded: check.verdicts })).toContain(
+      'my-lock  1 difference from the record; checked: 0 counterexamples',
+    )
   })
 })

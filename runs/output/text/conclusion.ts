@@ -3,6 +3,7 @@
 import { listOf } from '#sim'
 import { EXIT } from '../../engine/run/outcome.ts'
 import type { ExitCode, WeighedVerdicts } from '../../engine/run/outcome.ts'
+import { namedHarm } from '../../explain/story/harm-words.ts'
 import { signOfOutcome, statement } from '../verdict-signs.ts'
 import { pageOf } from './style.ts'
 import type { Style } from './style.ts'
@@ -20,8 +21,9 @@ export interface ConclusionInput {
 }
 
 const undocumentedText = ({ name, outcome: { undocumented } }: ConclusionInput): string => {
-  const guarantees = listOf(undocumented.map(({ guarantee }) => guarantee))
-  return `${guarantees} ${undocumented.length === 1 ? 'was' : 'were'} violated, which ${name} does not document`
+  const guarantees = listOf(undocumented.map(({ guarantee }) => namedHarm(guarantee)))
+  const [was, that] = undocumented.length === 1 ? ['was', 'that guarantee'] : ['were', 'them']
+  return `${guarantees} ${was} violated, but ${name} does not claim ${that}`
 }
 
 /** The conclusion in words. */

@@ -53,7 +53,7 @@ const STOPPED = {
 export const plansText = ({ runs, stopped, preparedLeftOut, operations }: DiffResult): string =>
   operations
     ? `${countOf(operations.before.runs + operations.after.runs, 'systematic run')}, and ${countOf(runs, 'random run')} of each version${STOPPED[stopped]}`
-    : `compared the versions in ${countOf(runs, 'run')}${STOPPED[stopped]}${preparedLeftOut === 0 ? '' : `, which left out ${countOf(preparedLeftOut, 'prepared run')}`}`
+    : `compared the versions in ${countOf(runs, 'run')}${STOPPED[stopped]}${preparedLeftOut === 0 ? '' : `, and skipped ${countOf(preparedLeftOut, 'run')} of known failure scenarios`}`
 
 export const diffReport = (input: DiffTextInput, style: Style): string => {
   const { result, isUnchanged, repeat, full, failures } = input
@@ -64,10 +64,11 @@ export const diffReport = (input: DiffTextInput, style: Style): string => {
   const [top, ...rest] = worse
   // The conclusion on an operation names all its failures.
   const others = result.operations === undefined ? rest : []
+  const sharedTitles = listed([...new Set(shared.map(titleOf))])
   const counts = [
+    ...(shared.length === 0 ? [] : [`both versions violate ${sharedTitles}`]),
     plansText(result),
-    ...(shared.length === 0 ? [] : [`both violate ${listed([...new Set(shared.map(titleOf))])}`]),
-  ].join('; ')
+  ]
   const goneText = (one: FoundDifference): string => {
     const [text, title] = [withShortTimes(differenceText(result, one)), titleOf(one.guarantee)]
     return text.startsWith(`${title}: `)
@@ -107,7 +108,7 @@ export const diffReport = (input: DiffTextInput, style: Style): string => {
     ...listLines('no longer found:', better),
     ...changeTexts(input).flatMap((text) => statement('aside', text, style)),
     '',
-    ...[counts, ...(sign === 'good' ? searchTexts(result.search) : [])].flatMap((text) =>
+    ...[...counts, ...(sign === 'good' ? searchTexts(result.search) : [])].flatMap((text) =>
       indented(0, text, style, dim),
     ),
     // The full report is long, so its answer is repeated where the reader is.

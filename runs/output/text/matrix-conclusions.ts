@@ -5,6 +5,7 @@ import { listOf } from '#sim'
 import { cellsOf, rowOutcome } from '../../commands/matrix/cells.ts'
 import type { Cell, MatrixRow } from '../../commands/matrix/cells.ts'
 import { EXIT } from '../../engine/run/outcome.ts'
+import { harmWords } from '../../explain/story/harm-words.ts'
 import {
   gapBehind,
   isShown,
@@ -17,13 +18,12 @@ import { conclusionText } from './conclusion.ts'
 import { hanging, indented, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 
-/** What a violation means for users, if the name of the guarantee does not say it clearly. */
+/** Other words than `harmWords`. The strengths of mutual exclusion share theirs, so that their faults are listed together. */
 const HARMS: { readonly [Guarantee in GuaranteeName]?: string } = {
   'exclusion/service': 'two clients at once',
   'exclusion/belief': 'two clients at once',
   'exclusion/validity': 'two clients at once',
   'exclusion/effect': 'two clients at once',
-  'deadlock-freedom': 'nobody gets in',
   once: 'due work runs twice or not at all',
   agreement: 'participants disagree',
   blocking: 'participants are blocked',
@@ -41,7 +41,7 @@ const harmsText = (row: MatrixRow, cells: readonly Cell[]): string => {
   const harmOf = (cell: Cell): string =>
     isLateWrite(cell)
       ? 'a write without the lock'
-      : (HARMS[cell.guarantee] ?? `${cell.guarantee} violated`)
+      : (HARMS[cell.guarantee] ?? harmWords(cell.guarantee))
   const under = (some: readonly Cell[]): string => {
     const faults = row.campaigns
       .map(({ fault }) => fault.name)
@@ -76,7 +76,7 @@ export const matrixConclusions = (rows: readonly MatrixRow[], style: Style): str
     const [sign, text] =
       shown.length > 0 && isClear
         ? [signOfViolated(shown.map(({ guarantee }) => guarantee)), harmsText(row, shown)]
-        : [signOfOutcome(outcome), conclusionText({ name: 'it', outcome, many: true })]
+        : [signOfOutcome(outcome), conclusionText({ name: 'the lock', outcome, many: true })]
     const lead = `${signed(sign, style)}${gapBehind(sign)}${row.algorithm.name.padEnd(columns)}`
     return style.columns - SIGN_COLUMNS - columns < CONCLUSION_COLUMNS_MIN
       ? [lead.trimEnd(), ...indented(SIGN_COLUMNS, text, style)]

@@ -6,12 +6,12 @@ import type { SearchSummary } from '../../explain/examine/examined.ts'
 
 const leftOutText = ({ effort, leftOut }: SearchSummary): string => {
   if (effort === 0) return 'all runs that combine faults; --effort 1 tries the likeliest'
-  if (leftOut === 0) return 'no run that the search knows; more --runs try other timings'
+  if (leftOut === 0) return 'none of its runs; more random runs (--runs) try other timings'
   const more =
     effort < EFFORT_MAX
-      ? `for more, use --effort ${Math.min(5 * effort, EFFORT_MAX)}`
-      : 'more --runs try other timings'
-  return `at least ${countOf(leftOut, 'less likely run')}; ${more}`
+      ? `--effort ${Math.min(5 * effort, EFFORT_MAX)} tries more of them`
+      : 'more random runs (--runs) try other timings'
+  return `at least ${countOf(leftOut, 'less promising run')}; ${more}`
 }
 
 /** Two lines; none if nothing was searched. */
@@ -20,11 +20,11 @@ export const searchTexts = (search: SearchSummary | undefined): readonly string[
   const { depth, requestKinds, onlyAfterFault } = search
   const rare = onlyAfterFault === 0 ? '' : ` (${numeral(onlyAfterFault)} not seen without faults)`
   return [
-    `searched: ${depth > 1 ? `up to ${depth} faults or other events` : 'one fault or other event'} per run, timed to hit ${countOf(requestKinds, 'request type')}${rare}`,
-    `left out: ${leftOutText(search)}`,
+    `The search aimed ${depth > 1 ? `up to ${depth} faults or other events` : 'one fault or other event'} per run at ${countOf(requestKinds, 'request type')}${rare}.`,
+    `It skipped ${leftOutText(search)}.`,
   ]
 }
 
 /** The same in half a line, for a screen that is full. */
 export const briefSearchText = ({ leftOut, effort }: SearchSummary): string =>
-  `${effort === 0 ? 'all' : numeral(leftOut)} less likely runs were left out (see --effort)`
+  `${effort === 0 ? 'all' : numeral(leftOut)} less promising runs were skipped (see --effort)`

@@ -102,7 +102,7 @@ describe('story', () => {
       plainStyle,
     )
     expect(text.split('\n').slice(0, 2)).toEqual([
-      ' true ms  c1 c2 co1 holder',
+      '      ms  c1 c2 co1 holder',
       '   1      │  │  ×   c1        consul-2  grants the lock to client-1',
     ])
   })
@@ -178,7 +178,7 @@ describe('story', () => {
     ]
     expect(`\n${told(cut)}`).toMatchInlineSnapshot(`
       "
-       true ms  c1 c2 holder
+            ms  c1 c2 holder
          0      │  │╎ ·       ▶ client-2 | redis-5 cut for 100 ms
          1      │● │╎ ·         client-1  before
        100      │  │  ·       ▶ client-2 is no longer partitioned from redis-5

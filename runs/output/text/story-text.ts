@@ -180,7 +180,7 @@ const layoutOf = (
     boardColumns: headings.join('').length + grantColumns + 3,
     actorColumns: isWide ? Math.min(16, longest(rows.map(({ actor }) => actor)) + 2) : 0,
     head: [
-      (isWide ? 'true ms' : 'ms').padStart(timeColumns),
+      (ownClocks ? 'true ms' : 'ms').padStart(timeColumns),
       ...(ownClocks ? ['  ', 'own clock'.padStart(timeColumns)] : []),
       '  ',
       ...headings,

@@ -167,6 +167,6 @@ describe('check with a record of another version', () => {
         'String',
       ),
     )
-    expect((await check()).text).toContain('ownership is recorded as held, but untested now')
+    expect((await check()).text).toContain('ownership is recorded as held, but no run tests it now')
   })
 })
