@@ -130,6 +130,21 @@ describe('the report of a comparison', () => {
     expect(report.match(/^show:/gm)).toHaveLength(2)
   })
 
+  it('names the allowed wait of a liveness violation if it is shorter than usual', () => {
+    const plan = parsePlan({
+      ...planOf('calm', myLock),
+      faults: [{ kind: 'message', at: 0, from: 'redis', to: 'client-1', action: 'lose' }],
+      clients: 1,
+      progressWithinMs: 5_000,
+    })
+    const [runner, guarantee] = [new Runner(myLock), 'deadlock-freedom'] as const
+    const counterexample = counterexampleOf({ runner, guarantee, plan, minimal: true })
+    const input = inputOf([{ ...repaired, guarantee, counterexample }])
+    for (const report of [text(input), text(input, true), diffMarkdown(input)])
+      expect(unwrapped(report)).toContain('this run allows a wait of only 5 s')
+    expect(text(inputOf([repaired]), true)).not.toContain('allows a wait')
+  })
+
   it('names what both versions violate, so that "no worse" does not look like "held"', () => {
     const report = text(inputOf([]))
     expect(unwrapped(report)).toContain('both versions violate mutual exclusion')

@@ -14,7 +14,9 @@ import type { FoundDifference } from '../commands/diff/diff-tasks.ts'
 import { diffOutcome, failuresOf, violatedByBoth } from '../commands/diff/diff-outcome.ts'
 import type { DiffResult } from '../commands/diff/diff-versions.ts'
 import type { Side } from '../commands/diff/compare.ts'
+import { DEFAULTS } from '../engine/plan/defaults.ts'
 import { parsePlan } from '../engine/plan/plan.ts'
+import { shortTime } from '../engine/plan/time-words.ts'
 import { EXIT } from '../engine/run/outcome.ts'
 import type { ExitCode } from '../engine/run/outcome.ts'
 import { explainedTitle } from '../explain/story/harm-words.ts'
@@ -122,7 +124,7 @@ export const judgementOf = (result: DiffResult, worse: readonly FoundDifference[
 export const differenceText = ({ versions }: DiffResult, difference: FoundDifference): string =>
   difference.byName && isAnswered(difference)
     ? answerText(versions[difference.failing], difference)
-    : `${titleOf(difference.guarantee)}: ${difference.counterexample.sentence}`
+    : `${titleOf(difference.guarantee)}: ${difference.counterexample.sentence}${allowedWaitText(difference)}`
 
 /** The changes that make the new version neither worse nor better, a sentence each. */
 export const changeTexts = ({
@@ -219,6 +221,14 @@ export const signOfDifference = ({ guarantee }: FoundDifference): Sign =>
 const otherName = ({ failing }: FoundDifference, names: DiffReportInput['names']): string =>
   names[failing === 'after' ? 'before' : 'after']
 
+/** The plans of published sequences may allow a shorter wait than `fuzz` does. Without this note, the two commands would contradict each other. */
+const allowedWaitText = ({ guarantee, counterexample }: FoundDifference): string => {
+  const { progressWithinMs } = parsePlan(counterexample.plan)
+  return guarantee === 'deadlock-freedom' && progressWithinMs < DEFAULTS.progressWithinMs
+    ? `; this run allows a wait of only ${shortTime(progressWithinMs)}`
+    : ''
+}
+
 /** How often the versions fail with similar plans. */
 export const similarText = (
   difference: FoundDifference,
@@ -231,7 +241,7 @@ export const similarText = (
   if (difference.worsened !== undefined)
     return `it occurred in a systematic run and ${similar.runs} similar ones; ${other} survived this situation`
   if (key !== undefined) return `it occurred in a systematic run, but never with ${other}`
-  return `${byName ? 'it occurred' : `${guarantee} was violated`} in ${similar.violated} of ${similar.runs} similar runs, but in none with ${other}`
+  return `${byName ? 'it occurred' : `${guarantee} was violated`} in ${similar.violated} of ${similar.runs} similar runs, but in none with ${other}${allowedWaitText(difference)}`
 }
 
 /** Sums up a comparison, with the guesses on which it rests. */

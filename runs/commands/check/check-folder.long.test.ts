@@ -148,6 +148,9 @@ describe('checking a folder against what is recorded', () => {
       guarantee: 'exclusion/effect',
       file: FILE,
     })
+    expect(JSON.stringify(result.locks[0]?.differences)).toContain(
+      'exclusion/effect is recorded as violated, but its counterexample does not apply any more',
+    )
   })
 
   it('fails when a guarantee is recorded as violated and holds now, even without a counterexample', async () => {

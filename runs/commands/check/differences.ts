@@ -153,9 +153,9 @@ const ofFile = (one: Case, file: Rechecked, context: CheckBasis): readonly Check
       : [difference('broken', guarantee, `${was}: ${message}`, { file: path, counterexample })]
   }
   // If the guarantee should hold, this is not a difference.
-  return recorded === 'violated'
-    ? [difference(outcome, guarantee, `${was}: ${message}`, { file: path })]
-    : []
+  if (recorded !== 'violated') return []
+  const subject = outcome === 'no longer broken' ? 'is' : 'its counterexample'
+  return [difference(outcome, guarantee, `${was}, but ${subject} ${message}`, { file: path })]
 }
 
 const ofVerdict = (one: Case, context: CheckBasis): readonly CheckDifference[] => {

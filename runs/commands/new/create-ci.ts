@@ -135,7 +135,7 @@ const commandsAfter = (
   const manifests = [join(project, 'package.json'), join(root, directory, name)].map(shown)
   if (commands.length === 0) return [adding([...files, ...manifests.filter(existsSync)]), checking]
   warn(
-    'the workflow needs a copy of locksim in this repository; to add it, run the commands that are listed under "next"',
+    'your CI will need a copy of locksim in this repository; to add it, run the commands that are listed under "next"',
   )
   return [...commands, adding([...files, ...manifests]), withoutDownload(checking)]
 }

@@ -43,7 +43,7 @@ const NAMED_MAX = 8
 const TEXT_COLUMNS_MIN = 40
 
 /** Sets the list apart from the table of the main locks above it. */
-const FAILURES_TITLE = 'all locks that failed, with the cause and the harm:'
+const FAILURES_TITLE = 'all locks that failed, with the cause and the harm'
 
 /** On a full screen, this title also takes the place of the line about `--full`. */
 const DENSE_TITLE = 'failures: the lock, the cause and the harm (--full also shows the other locks)'
@@ -184,6 +184,7 @@ export const runsBrief = (runs: Runs, style: Style): string => {
   const signs = failed.map(({ sign }) => sign)
   const legend = listed(signLegend(signs, style, { about: aboutOf(failures).slice(0, 1) }))
   const needsTitle = table.length > 0 && failed.length > 0
+  const fullTitle = `${FAILURES_TITLE}${named.length === 0 ? '' : ', then notes on other locks'}:`
   const titled = (title: string, lines: readonly string[]) => [
     ...indented(0, title, style, style.paint.dim),
     ...lines,
@@ -207,8 +208,8 @@ export const runsBrief = (runs: Runs, style: Style): string => {
   const pages = [aligned, grouped, ...shortest].flatMap((lines) => [
     ...(needsTitle
       ? [
-          page(titled(FAILURES_TITLE, lines)),
-          page(titled(FAILURES_TITLE, lines), true),
+          page(titled(fullTitle, lines)),
+          page(titled(fullTitle, lines), true),
           page(titled(DENSE_TITLE, lines), true, false),
         ]
       : [page(lines)]),
