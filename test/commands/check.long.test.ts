@@ -127,7 +127,7 @@ describe('check, for people', () => {
     const again = await locksim(line)
     expect(again).toMatchObject({ code: 0, err: '' })
     expect(again.out).toMatch(
-      /^✓ {2}redis-set-px {2}as recorded: \d+ counterexamples?, \d+ systematic runs, 5\s+random\s+runs\n {2}The search aimed .*\n {2}It skipped .*\n$/,
+      /^✓ {2}redis-set-px {2}as recorded: \d+ counterexamples?, \d+ systematic runs, 5\s+random\s+runs\n {2}The search aimed .*\n {2}It left out .*\n$/,
     )
     expect((await locksim([...line, '--update'])).out).toContain('nothing was written')
   })

@@ -21,7 +21,7 @@ describe('fuzz', () => {
   it('says what it has searched, and what it has left out', async () => {
     const { out } = await commandIn({}).locksim(`${line} --accept late`)
     expect(out).toMatch(
-      /^The search aimed up to \d faults or other events per run at 2 request types\.\nIt skipped at least [\d,]+ less promising runs; --effort 5 tries more of them\.$/m,
+      /^The search aimed up to \d faults or other events per run at 2 request types\.\nIt left out at least [\d,]+ less promising runs; --effort 5 tries more\.$/m,
     )
   })
 

@@ -45,7 +45,7 @@ describe('the budget', () => {
   it('of 100 plans can pass, and the report counts the prepared plans that are left out', async () => {
     const versions = ['', '// edited'].map((more) => realModule({ 'a.sim.ts': keyLock(more) }))
     const { code, text } = await diffOn(versions, '--runs 100')
-    expect(text).toMatch(/and skipped \d+ runs of known/)
+    expect(text).toMatch(/and left out \d+ runs of known/)
     expect(code).toBe(0)
   })
 

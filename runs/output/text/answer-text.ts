@@ -46,7 +46,7 @@ const triedText = (advice: Advice): string => {
   // Tokens were tried on this run, but not the other lock.
   if (example !== undefined) return ''
   if (triedIn === undefined) return isOnlyNamed(advice) ? ' (not tried)' : ''
-  return ` (it fixed ${countOf(triedIn, 'run')} like this one)`
+  return ` (it fixed ${countOf(triedIn, 'failing run')})`
 }
 
 const changeText = (advice: Advice, docs: string): string => {

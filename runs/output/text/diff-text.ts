@@ -53,7 +53,7 @@ const STOPPED = {
 export const plansText = ({ runs, stopped, preparedLeftOut, operations }: DiffResult): string =>
   operations
     ? `${countOf(operations.before.runs + operations.after.runs, 'systematic run')}, and ${countOf(runs, 'random run')} of each version${STOPPED[stopped]}`
-    : `compared the versions in ${countOf(runs, 'run')}${STOPPED[stopped]}${preparedLeftOut === 0 ? '' : `, and skipped ${countOf(preparedLeftOut, 'run')} of known failure scenarios`}`
+    : `compared the versions in ${countOf(runs, 'run')}${STOPPED[stopped]}${preparedLeftOut === 0 ? '' : `, and left out ${countOf(preparedLeftOut, 'run')} of known failure scenarios`}`
 
 export const diffReport = (input: DiffTextInput, style: Style): string => {
   const { result, isUnchanged, repeat, full, failures } = input

@@ -9,7 +9,7 @@ const leftOutText = ({ effort, leftOut }: SearchSummary): string => {
   if (leftOut === 0) return 'none of its runs; more random runs (--runs) try other timings'
   const more =
     effort < EFFORT_MAX
-      ? `--effort ${Math.min(5 * effort, EFFORT_MAX)} tries more of them`
+      ? `--effort ${Math.min(5 * effort, EFFORT_MAX)} tries more`
       : 'more random runs (--runs) try other timings'
   return `at least ${countOf(leftOut, 'less promising run')}; ${more}`
 }
@@ -21,10 +21,10 @@ export const searchTexts = (search: SearchSummary | undefined): readonly string[
   const rare = onlyAfterFault === 0 ? '' : ` (${numeral(onlyAfterFault)} not seen without faults)`
   return [
     `The search aimed ${depth > 1 ? `up to ${depth} faults or other events` : 'one fault or other event'} per run at ${countOf(requestKinds, 'request type')}${rare}.`,
-    `It skipped ${leftOutText(search)}.`,
+    `It left out ${leftOutText(search)}.`,
   ]
 }
 
 /** The same in half a line, for a screen that is full. */
 export const briefSearchText = ({ leftOut, effort }: SearchSummary): string =>
-  `${effort === 0 ? 'all' : numeral(leftOut)} less promising runs were skipped (see --effort)`
+  `${effort === 0 ? 'all' : numeral(leftOut)} less promising runs were left out (see --effort)`
